@@ -2,7 +2,7 @@
 pkg_check_modules(CJOSE REQUIRED IMPORTED_TARGET GLOBAL cjose)
 
 # All that follows from the declarations of the routes.
-file(GLOB described CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/core/*/*.proto routes/*/routes.yaml)
+file(GLOB described CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/core/*/*.proto routes/*/*.yaml)
 set(description ${CMAKE_CURRENT_BINARY_DIR}/openapi.yaml ${CMAKE_CURRENT_BINARY_DIR}/description.cc)
 set(routes ${CMAKE_CURRENT_BINARY_DIR}/routes.json)
 set(handlers ${PROJECT_BINARY_DIR}/generated/api/routes/handlers.h)

@@ -2,7 +2,7 @@
 HTTP API, as it is served at /v1/openapi.yaml: as a file and as a constant. The console's table of routes. The declarations of
 the handlers, and the server's table of routes.
 
-openapi.yaml and routes/*/routes.yaml are written by hand. What they refer to as `state.Cluster`, `event.Event` and so on are messages of the .proto
+openapi.yaml and routes/*/*.yaml are written by hand. What they refer to as `state.Cluster`, `event.Event` and so on are messages of the .proto
 files, as core/base/proto_json.h shows them, with the comments that stand there; `asked.ClusterSpec` is one of core/model in
 a request. openapi_examples.json has an example for each request and answer, which tests/api/openapi_answers_test.py writes
 and checks.
@@ -193,6 +193,10 @@ def mark_integers(value: Any) -> None:
 def describe(paths: Schema) -> Schema:
     document: Schema = load(TOP / "api/openapi.yaml")
     components = document.pop("components")
+    for file in sorted(TOP.glob("api/routes/*/schemas.yaml")):
+        for name, schema in load(file).items():
+            if components["schemas"].setdefault(name, schema) is not schema:
+                raise SystemExit(f"{file}: {name} is declared in another file too")
     document |= {"paths": paths, "components": components}
     add_messages(document)
     offer_messages(document)

@@ -20,7 +20,7 @@ function(esaas_bench name)
   set_property(TEST ${name} APPEND PROPERTY ENVIRONMENT ESAAS_BENCH_SMOKE=1)
 endfunction()
 
-foreach(name replay past_state trace usage_month log_verify reconcile_pass offer_pass capacity waiting_clusters task_reconciliation)
+foreach(name replay past_state trace usage_month log_verify reconcile_pass offer_pass capacity conditions waiting_clusters task_reconciliation)
   esaas_bench(${name} DEPS esaas_test_models)
 endforeach()
 esaas_bench(append_throughput DEPS esaas_test_models esaas_rocksdb)

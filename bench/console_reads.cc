@@ -47,9 +47,9 @@ Result<void> run(const std::filesystem::path& program, const std::filesystem::pa
   fmt::print("{:<52} {:>7} {:>8} {:>8} {:>8} {:>9}\n", fmt::format("{} clusters", clusters), "bytes", "reads/s",
              "p50 ms", "p99 ms", "writes/s");
   for (const char* target :
-       {"/v1/fleet", "/v1/fleet?tenant=line-7", "/v1/search?text=logs-4", "/v1/clusters/logs-7",
-        "/v1/clusters/logs-7/why", "/v1/operations?limit=20", "/v1/audit?limit=20&changes_only=true&details=true",
-        "/v1/costs?cluster=logs-7", "/v1/costs"}) {
+       {"/v1/fleet", "/v1/fleet?tenant=line-7", "/v1/conditions?severity=warning", "/v1/search?text=logs-4",
+        "/v1/clusters/logs-7", "/v1/clusters/logs-7/why", "/v1/operations?limit=20",
+        "/v1/audit?limit=20&changes_only=true&details=true", "/v1/costs?cluster=logs-7", "/v1/costs"}) {
     Load reads = writes;
     reads.request = [&](std::uint64_t) { return http_request("GET", target, "", esaas.headers); };
     auto writing = std::async(std::launch::async, run_load, writes);

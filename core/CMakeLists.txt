@@ -7,4 +7,4 @@ esaas_proto_library(esaas_event_proto PROTOS core/events/event.proto DEPS esaas_
 esaas_library(esaas_core PRECOMPILED common
   SOURCES **.cc
   DEPS esaas_event_proto Boost::json fmt::fmt
-  PRIVATE_DEPS Boost::url re2 PkgConfig::SODIUM ICU::i18n ICU::uc)
+  PRIVATE_DEPS absl::time Boost::url re2 PkgConfig::SODIUM ICU::i18n ICU::uc)

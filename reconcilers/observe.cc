@@ -1,6 +1,8 @@
 // The facts in an observation that the state does not know yet.
 
 #include <algorithm>
+#include <ranges>
+#include <set>
 
 #include "core/events/event.pb.h"
 #include "core/model/capabilities.h"
@@ -9,6 +11,7 @@
 #include "core/state/node_facts.h"
 #include "core/state/outage.h"
 #include "reconcilers/plan/facts/allocation_setting.h"
+#include "reconcilers/plan/facts/shard_facts.h"
 #include "reconcilers/plan/facts/transfers.h"
 #include "reconcilers/plan/requests/repository_writers.h"
 #include "reconcilers/reconcile.h"
@@ -97,6 +100,20 @@ bool shows_late_exclusions(const state::Cluster& cluster, const Observation& obs
          cluster.voting_exclusions_intended().empty() && cluster.voting_exclusions_applied().empty();
 }
 
+model::UnhealthyIndices unhealthy_indices(const Observation& observation) {
+  constexpr std::size_t kNamedMax = 5;
+  model::UnhealthyIndices indices;
+  const bool is_red = observation.health.status() == model::HEALTH_STATUS_RED;
+  if (!is_red && observation.health.status() != model::HEALTH_STATUS_YELLOW) return indices;
+  std::set<std::string_view> names;
+  for (const ShardCopy& copy : observation.shards) {
+    if (!is_in_sync(copy) && (copy.primary || !is_red)) names.insert(copy.index);
+  }
+  for (const std::string_view name : names | std::views::take(kNamedMax)) indices.add_names(std::string(name));
+  indices.set_count(static_cast<std::uint32_t>(names.size()));
+  return indices;
+}
+
 event::Event health_changed(const state::Cluster& cluster, const model::Health& after) {
   event::Event event;
   event::ClusterHealthChanged& changed = *event.mutable_cluster_health_changed();
@@ -134,8 +151,12 @@ std::vector<event::Event> observe(const state::Cluster& cluster, const Observati
     auto& applied = *events.emplace_back().mutable_voting_exclusions_applied();
     for (const std::string& name : *observation.voting_exclusions) applied.add_nodes(name);
   }
-  if (is_a_change(cluster.health(), observation.health)) {
+  const model::UnhealthyIndices indices = unhealthy_indices(observation);
+  const bool names_others =
+      is_settled(observation.health) && !std::ranges::equal(indices.names(), cluster.unhealthy_indices().names());
+  if (is_a_change(cluster.health(), observation.health) || names_others) {
     events.push_back(health_changed(cluster, observation.health));
+    if (indices.count() > 0) *events.back().mutable_cluster_health_changed()->mutable_indices() = indices;
   }
   if (!cluster.bootstrapped() && is_known(observation.health) && is_complete(cluster, observation)) {
     events.emplace_back().mutable_cluster_bootstrapped();

@@ -117,6 +117,10 @@ esaas_add_test(manual_test manual ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_D
 esaas_add_test(terminal_test manual ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/api/terminal_test.py $<TARGET_FILE:esaas>
                $<TARGET_FILE:shifted_clock>)
 esaas_add_test(messages_test manual ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/api/messages_test.py)
+set(grammar ${python_with_yaml} -B ${CMAKE_CURRENT_SOURCE_DIR}/api/grammar_test.py)
+esaas_add_test(grammar_test manual ${grammar} Names $<TARGET_FILE:esaas> ${PROJECT_BINARY_DIR}/api/openapi.yaml)
+# It starts the program thousands of times, which takes minutes.
+esaas_add_test(grammar_effects_test stories ${grammar} Effects $<TARGET_FILE:esaas> ${PROJECT_BINARY_DIR}/api/openapi.yaml)
 esaas_add_test(kept_contract_test manual ${python_with_yaml} ${CMAKE_CURRENT_SOURCE_DIR}/api/kept_contract_test.py
                $<TARGET_FILE:esaas> ${PROJECT_BINARY_DIR}/api/openapi.yaml)
 

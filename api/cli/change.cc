@@ -11,9 +11,13 @@
 #include <thread>
 #include <vector>
 
-#include "api/cli/plain_words.h"
+#include "api/cli/event_reader.h"
+#include "api/cli/preview_text.h"
 #include "api/http/target.h"
 #include "core/base/json_reading.h"
+#include "core/base/proto_json.h"
+#include "core/definition/changes.h"
+#include "core/definition/forms.h"
 
 namespace esaas::api::cli {
 namespace {
@@ -23,6 +27,7 @@ namespace json = boost::json;
 constexpr std::chrono::milliseconds kLookInterval{300};
 /// A server that restarts is waited for this long before a wait gives up.
 constexpr std::chrono::seconds kAbsenceMax{60};
+constexpr std::chrono::seconds kEventsSilence{10};
 
 std::set<std::string> hold_lines(const json::object& operation) {
   std::set<std::string> lines;
@@ -50,10 +55,35 @@ std::vector<std::string> step_lines(const json::object& operation) {
   return lines;
 }
 
+/// The former values of settings in the engine are known only once the operation has read and logged them.
+void print_engine_changes(const Session& session, const json::object& operation) {
+  const json::object& request = object_at(operation, {"request"});
+  if (!request.contains("settings") && !request.contains("replicas") && !request.contains("index_settings")) return;
+  const auto print = [&](const EventParser::Event& sent) {
+    const json::value event = parse_json(sent.data).value_or(nullptr);
+    if (text_at(event, {"operation_id"}) != text_at(operation, {"id"})) return true;
+    for (const json::value& one : array_at(event, {"elasticsearch_request_intended", "changes"})) {
+      const std::string key = text_at(one, {"key"});
+      const std::string change =
+          definition::changes_between({{key, text_at(one, {"before"})}}, {{key, text_at(one, {"after"})}});
+      if (!change.empty()) std::cerr << session.prose(text_at(one, {"scope"}) + ": " + change);
+    }
+    return json_at(event, {"operation_finished"}).is_null();
+  };
+  const Query events{.target = with_query("/v1/events", {{"cluster", text_at(operation, {"cluster"})},
+                                                         {"from", text_at(operation, {"requested_seq"})}})};
+  EventParser parser;
+  const auto client = session.connect();
+  if (!client ||
+      !(*client)->stream(events, [&](std::string_view piece) { return parser.feed(piece, print); }, kEventsSilence))
+    std::cerr << "esaas: the former values could not be read\n";
+}
+
 int finish(const Session& session, const json::object& operation) {
   const auto status = cell(operation, "status");
+  if (status == "succeeded") print_engine_changes(session, operation);
   if (session.json) {
-    std::cout << json::serialize(operation) << "\n";
+    session.print_data(operation);
   } else {
     const auto detail = paragraph(operation, "detail");
     std::cout << cell(operation, "id") << " " << status << (detail == "-" ? "" : ": " + detail) << "\n";
@@ -61,7 +91,68 @@ int finish(const Session& session, const json::object& operation) {
   return status == "succeeded" ? kSuccess : kOperationFailed;
 }
 
+/// Of a change of a definition.
+bool has_steps(const json::object& answer) { return answer.contains("earlier_operations"); }
+
+std::vector<std::string> changes_of(const ChangeOptions& options, const json::object& answer) {
+  std::vector<std::string> changes;
+  if (!options.told.empty()) changes.push_back(options.told);
+  if (!has_steps(answer)) return changes;
+  for (const json::value& step : array_at(answer, {"steps"})) changes.push_back(text_at(step, {"what"}));
+  return changes;
+}
+
+/// A patch of one step also has the members with which the route of that step answers.
+Result<json::object> as_single_change(json::object answer, const ChangeOptions& options) {
+  if (!has_steps(answer)) return answer;
+  json::array& steps = answer["steps"].as_array();
+  if (steps.empty() && !is_true(answer, {"replayed"}) && !options.unchanged.empty())
+    return fail(ErrorCode::kConflict, options.unchanged, "", "changes_something");
+  if (steps.size() == 1) {
+    const json::object preview = object_at(steps[0], {"preview"});
+    steps[0].as_object().erase("preview");
+    for (const auto& [name, value] : preview) answer[name] = value;
+  }
+  for (const char* list : {"events", "next", "holds"}) {
+    if (options.dry_run) answer.emplace(list, json::array());
+  }
+  if (const json::array ids = array_at(answer, {"operations"}); !ids.empty()) answer["operation_id"] = ids.back();
+  return answer;
+}
+
+void print_dry_run(const Session& session, const ChangeOptions& options, const json::object& answer) {
+  if (session.json) return session.print_data(answer);
+  for (const std::string& change : changes_of(options, answer)) std::cout << session.prose("would change: " + change);
+  for (const std::string& line : dry_run_lines(answer)) std::cout << session.prose(line);
+  if (!has_steps(answer)) return;
+  if (array_at(answer, {"steps"}).empty()) std::cout << "No differences.\n";
+  for (const json::value& step : array_at(answer, {"steps"})) {
+    for (const std::string& line : dry_run_lines(object_at(step, {"preview"}))) std::cout << session.prose(line);
+  }
+  for (const json::value& note : array_at(answer, {"notes"})) std::cout << session.prose(text_at(note));
+}
+
 }  // namespace
+
+std::string with_parameter(const std::string& target, std::string_view parameter) {
+  return target + (target.contains('?') ? '&' : '?') + std::string(parameter);
+}
+
+Result<json::object> read_for_change(const Session& session, const std::string& target, ChangeOptions& options) {
+  ESAAS_TRY(const auto client, session.connect());
+  ESAAS_TRY(Reply reply, client->send({.target = target}));
+  ESAAS_TRY(reply, expect_success(std::move(reply)));
+  std::erase(reply.etag, '"');
+  if (options.if_match.empty()) options.if_match = reply.etag;
+  return to_object(reply);
+}
+
+void print_changes(const Session& session, const ChangeOptions& options, const json::object& answer) {
+  if (options.is_rehearsal || is_true(answer, {"replayed"})) return;
+  const std::vector<std::string> changes = changes_of(options, answer);
+  for (const std::string& change : changes) std::cerr << session.prose(change);
+  if (changes.empty() && has_steps(answer)) std::cerr << "No differences.\n";
+}
 
 std::string progress_text(const json::object& before, const json::object& now) {
   std::string text;
@@ -143,7 +234,7 @@ Result<json::object> send_change(const Session& session, const ChangeOptions& op
     return fail(ErrorCode::kInvalidArgument, "--at: past states are read-only", "at", "only_read");
   }
   Query query{.method = method, .target = target, .body = body.empty() ? "" : json::serialize(body)};
-  if (options.dry_run) query.target += query.target.find('?') == std::string::npos ? "?dry_run=true" : "&dry_run=true";
+  if (options.dry_run) query.target = with_parameter(target, "dry_run=true");
   if (!options.reason.empty()) query.headers.emplace_back("X-Reason", options.reason);
   if (!options.emergency.empty()) query.headers.emplace_back("X-Emergency", options.emergency);
   if (!options.idempotency_key.empty()) query.headers.emplace_back("Idempotency-Key", options.idempotency_key);
@@ -152,7 +243,11 @@ Result<json::object> send_change(const Session& session, const ChangeOptions& op
   ESAAS_TRY(auto reply, client->send(query));
   auto good = expect_success(std::move(reply));
   if (good) return to_object(*good);
-  if (options.file == nullptr) return std::unexpected(std::move(good).error());
+  if (options.file == nullptr) {
+    Error& error = good.error();
+    if (error.field.starts_with(options.part)) definition::rename_field(error, error.field.substr(options.part.size()));
+    return std::unexpected(std::move(error));
+  }
   FileMistakes mistakes(*options.file);
   json::object mended = body;
   mistakes.find(std::move(good).error(), mended, options.place, dry_run_of(session, options, method, target));
@@ -161,21 +256,19 @@ Result<json::object> send_change(const Session& session, const ChangeOptions& op
 
 int run_change(const Session& session, const ChangeOptions& options, std::string_view method, const std::string& target,
                const json::object& body) {
-  const auto answer = send_change(session, options, method, target, body);
+  auto answer = send_change(session, options, method, target, body);
+  if (answer) answer = as_single_change(std::move(*answer), options);
   if (!answer) return print_error(answer.error());
   if (options.dry_run) {
-    if (session.json) {
-      std::cout << json::serialize(*answer) << "\n";
-    } else {
-      for (const std::string& line : preview_lines(*answer)) std::cout << session.prose(line);
-    }
+    print_dry_run(session, options, *answer);
     return kSuccess;
   }
+  print_changes(session, options, *answer);
   // An undo may be several operations, of which each waits for the one before.
-  const auto* several = answer->if_contains("operations");
-  const json::array operations = several != nullptr && several->is_array()
-                                     ? several->get_array()
-                                     : json::array{json::value(cell(*answer, "operation_id"))};
+  json::array operations = array_at(*answer, {"operations"});
+  if (const std::string id = text_at(*answer, {"operation_id"}); operations.empty() && !id.empty())
+    operations.emplace_back(id);
+  if (!session.json && !options.done.empty()) std::cout << options.done << "\n";
   int outcome = kSuccess;
   for (const auto& operation : operations) {
     const std::string id = json::value_to<std::string>(operation);
@@ -186,7 +279,7 @@ int run_change(const Session& session, const ChangeOptions& options, std::string
       std::cout << id << " accepted; follow it: esaas operation wait " << id << "\n";
     }
   }
-  if (session.json && !options.wait) std::cout << json::serialize(*answer) << "\n";
+  if (session.json && (!options.wait || operations.empty())) session.print_data(*answer);
   return outcome;
 }
 
@@ -195,7 +288,9 @@ int run_logged_change(const Session& session, const ChangeOptions& options, std:
   if (options.dry_run) return run_change(session, options, method, target, body);
   const auto answer = send_change(session, options, method, target, body);
   if (!answer) return print_error(answer.error());
-  std::cout << (session.json ? json::serialize(*answer) : done) << "\n";
+  print_changes(session, options, *answer);
+  if (session.json) session.print_data(*answer);
+  if (!session.json) std::cout << done << "\n";
   return kSuccess;
 }
 

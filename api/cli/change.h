@@ -28,7 +28,22 @@ struct ChangeOptions {
   std::shared_ptr<const DataFile> file = {};
   PlaceInFile place = {};
   std::string emergency = {};
+  /// What changes, from what to what, where the route's answer does not say so.
+  std::string told = {};
+  std::string done = {};  ///< printed for a change that is no operation
+  bool is_rehearsal = false;
+  /// Of a patch: the prefix of its fields, which a refusal leaves out; and its refusal if it changes nothing.
+  std::string part = {}, unchanged = {};
 };
+
+/// The target with one more "name=value".
+std::string with_parameter(const std::string& target, std::string_view parameter);
+
+/// Reads what a change is made from, and makes the change conditional on its ETag.
+Result<boost::json::object> read_for_change(const Session& session, const std::string& target, ChangeOptions& options);
+
+/// Of a change that was accepted. They go to standard error, since scripts read the operation's id from the output.
+void print_changes(const Session& session, const ChangeOptions& options, const boost::json::object& answer);
 
 /// Reads a file that holds an object, and notes it in the options.
 Result<boost::json::object> read_body(const std::string& path, ChangeOptions& options);

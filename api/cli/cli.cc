@@ -13,11 +13,14 @@
 #include <string>
 
 #include "api/cli/clusters/import_command.h"
+#include "api/cli/command_tree.h"
 #include "api/cli/commands.h"
+#include "api/cli/flag_rules.h"
 #include "api/cli/help_texts.h"
 #include "api/cli/monitoring/advice_command.h"
 #include "api/cli/output.h"
 #include "api/cli/session.h"
+#include "api/cli/spellings.h"
 #include "api/cli/terminal_filter.h"
 #include "core/base/redaction.h"
 #include "core/base/suggestion.h"
@@ -26,7 +29,7 @@ namespace esaas::api::cli {
 namespace {
 
 void add_session_options(CLI::App& app, Session& session) {
-  app.add_option("--server", session.server, "URL of the API; of several controllers, their URLs with commas")
+  app.add_option("--server", session.server, "URLs, with commas")
       ->envname("ESAAS_SERVER")
       ->capture_default_str()
       ->take_last();
@@ -36,8 +39,8 @@ void add_session_options(CLI::App& app, Session& session) {
   app.add_option("--ca-file", session.ca_file, "Certificates to trust for https, instead of the system's")
       ->envname("ESAAS_CA_FILE")
       ->take_last();
-  app.add_flag("--json", session.json, "Print JSON instead of tables");
-  app.add_option("--output,-o", session.output, "Output format: table, wide (all columns), csv, json or yaml")
+  app.add_flag("--json", session.json, "Print JSON instead of tables")->group("");
+  app.add_option("--output,-o", session.output, "Output format; wide has all columns")
       ->check(CLI::IsMember({"json", "yaml", "csv", "wide", "table"}))
       ->each([&session](const std::string& output) { session.json = output == "json" || output == "yaml"; });
   app.add_option("--at", session.at, "Show the state at an event number or an RFC 3339 time")->take_last();
@@ -78,6 +81,7 @@ void add_client_commands(CLI::App& app, Session& session, Action& action) {
   add_advice_command(app, session, action);
   add_import_command(app, session, action);
   add_admin_commands(app, session, action);
+  add_tenant_show(*app.get_subcommand("tenant"), session, action);
   add_person_commands(app, session, action);
   add_backup_commands(app, session, action);
   add_digest_commands(app, session, action);
@@ -114,15 +118,11 @@ void add_help_texts(CLI::App& app, const Programs& programs, Action& action) {
 
 /// The words that could have been meant where parsing stopped: sub-commands and options of the last command reached.
 std::vector<std::string> known_words(const CLI::App& app) {
-  const CLI::App* last = &app;
-  while (!last->get_subcommands().empty()) last = last->get_subcommands().front();
   std::vector<std::string> words;
-  for (const auto* command : last->get_subcommands([](const CLI::App*) { return true; })) {
-    if (!command->get_group().empty()) words.push_back(command->get_name());
-  }
-  for (const auto* level : {last, &app}) {
-    for (const auto* option : level->get_options()) {
-      for (const auto& name : option->get_lnames()) words.push_back("--" + name);
+  for (const auto* command : shown_commands(chosen_command(app))) words.push_back(command->get_name());
+  for (const auto* level : {&chosen_command(app), &app}) {
+    for (const auto* option : options_of(*level)) {
+      if (option->get_name().starts_with("--")) words.push_back(option->get_name());
     }
   }
   return words;
@@ -130,41 +130,42 @@ std::vector<std::string> known_words(const CLI::App& app) {
 
 /// Its output is for programs and files, where every byte counts. Any other may reach a terminal through a pipe too.
 bool prints_data(const CLI::App& app, const Session& session) {
-  constexpr std::array kOfData{"audit", "usage", "bill", "export", "backup", "log", "events", "digest"};
+  constexpr std::array kOfData{"audit", "usage", "bill", "backup", "log follow", "log digest", "tenant show --terms"};
+  const std::string words = words_of(chosen_command(app));
   return session.json || session.output == "csv" ||
-         std::ranges::any_of(kOfData, [&](const char* name) { return app.got_subcommand(name); });
+         std::ranges::any_of(kOfData, [&](const std::string& name) { return words.starts_with("esaas " + name); });
 }
 
 int report(const CLI::App& app, const CLI::ParseError& error) {
   if (error.get_exit_code() == static_cast<int>(CLI::ExitCodes::Success)) return app.exit(error);  // help, version
   std::cerr << "esaas: " << without_secrets(error.what());
   for (const auto& wrong : app.remaining(true)) std::cerr << suggestion(wrong, known_words(app));
-  const CLI::App* last = &app;
-  std::string path = "esaas";
-  while (!last->get_subcommands().empty()) {
-    last = last->get_subcommands().front();
-    path += " " + last->get_name();
-  }
-  if (last != &app && last->get_require_subcommand_min() > 0) {
+  const CLI::App& last = chosen_command(app);
+  if (&last != &app && !shown_commands(last).empty()) {
     std::cerr << "\nCommands:";
-    for (const CLI::App* command : last->get_subcommands(nullptr)) std::cerr << " " << command->get_name();
+    for (const CLI::App* command : shown_commands(last)) std::cerr << " " << command->get_name();
   }
-  std::cerr << "\nHelp: " << path << " --help\n";
+  std::cerr << "\nHelp: " << words_of(last) << " --help\n";
   return kUsage;
 }
 
 }  // namespace
 
-void add_change_options(CLI::App& command, ChangeOptions& change) {
-  command.add_option("--reason", change.reason, "Reason for the change, kept in the audit log");
+CLI::Option* add_logged_change_options(CLI::App& command, ChangeOptions& change) {
+  auto* reason = command.add_option("--reason", change.reason, "Reason for the change, kept in the audit log");
   command.add_option("--idempotency-key", change.idempotency_key,
                      "A repeated request with the same key returns the first answer, for 7 days");
+  command.add_flag("--dry-run,-n", change.dry_run, "Show the consequences without changing anything");
+  return reason;
+}
+
+void add_change_options(CLI::App& command, ChangeOptions& change) {
+  add_logged_change_options(command, change);
   command.add_option("--if-match", change.if_match, "Change only if the cluster has this revision");
   command.add_option("--emergency", change.emergency, "Why a freeze is overridden, kept in the audit log");
-  command.add_option("--timeout", change.timeout_s, "Timeout of --wait in seconds")->capture_default_str();
+  command.add_option("--timeout", change.timeout_s, "Timeout of --wait")->capture_default_str();
   command.add_flag("--wait,-w", change.wait,
                    "Wait until the operation has ended and show its progress; the exit code is its result");
-  command.add_flag("--dry-run,-n", change.dry_run, "Show the consequences without changing anything");
 }
 
 void add_limit(CLI::App& command, std::size_t& limit) {
@@ -187,6 +188,8 @@ int run(int argc, char** argv, const Programs& programs) {
       "Exit codes: 0 done, 1 the operation that was waited for failed or was cancelled, 2 wrong command line,\n"
       "3 the server refused, 4 no server or it failed, 5 --timeout expired before the operation ended.");
   app.set_version_flag("--version", programs.version, "Print the version");
+  app.set_help_all_flag("--help-all");
+  app.formatter_fn(help_page);
   app.require_subcommand(1);
   app.fallthrough();
   Session session;
@@ -203,16 +206,23 @@ int run(int argc, char** argv, const Programs& programs) {
       return static_cast<int>(kSuccess);
     };
   });
+  arrange_commands(app);
+  add_flag_rules(app, session);
   try {
-    app.parse(argc, argv);
+    parse_words(app, {argv + 1, argv + argc});
   } catch (const CLI::ParseError& error) {
     return report(app, error);
   }
-  if (app.got_subcommand("serve")) return action();
+  if (app.got_subcommand("serve")) {
+    report_unused_flags(app, session);
+    return action();
+  }
   const TerminalFilter errors(std::cerr);
   std::optional<TerminalFilter> output;
   if (::isatty(STDOUT_FILENO) == 1 || !prints_data(app, session)) output.emplace(std::cout);
-  return action();
+  const int code = action();
+  if (code == kSuccess || code == kOperationFailed) report_unused_flags(app, session);
+  return code;
 }
 
 }  // namespace esaas::api::cli

@@ -52,7 +52,8 @@ Reply with_advice_to_check(Reply unknown) {
   auto problem = parse_json(unknown.body);
   if (!problem || !problem->is_object()) return unknown;
   problem->get_object()["detail"] =
-      "no leader confirmed the change, which may still be applied: when `esaas controllers` shows a leader, look in "
+      "no leader confirmed the change, which may still be applied: when `esaas installation show --controllers` shows "
+      "a leader, look in "
       "`esaas audit` before you repeat it";
   unknown.body = boost::json::serialize(*problem);
   return unknown;
@@ -127,8 +128,7 @@ http_client::Request Client::Impl::to_request(const Query& query) const {
 }
 
 /// A new connection for each request: a command sends few, and none can meet a connection that has died meanwhile.
-asio::awaitable<Result<Reply>> Client::Impl::converse(const Query& query, const Take* take,
-                                                      std::chrono::seconds wait) {
+asio::awaitable<Result<Reply>> Client::Impl::converse(const Query& query, const Take* take, std::chrono::seconds wait) {
   http_client::Connection connection(io_, tls_.get());
   connection.set_deadline(Clock::now() + wait);
   const auto opened = co_await connection.open(peer_);
@@ -142,6 +142,7 @@ asio::awaitable<Result<Reply>> Client::Impl::converse(const Query& query, const 
   reply.content_type = head->header("Content-Type");
   reply.etag = head->header("ETag");
   reply.cursor = head->header("ESaaS-Cursor");
+  reply.warning = head->header("ESaaS-Warning");
   if (query.on_head) query.on_head(reply);
   for (;;) {
     if (take != nullptr) connection.set_deadline(Clock::now() + wait);
@@ -181,7 +182,8 @@ Client::Impl& Client::choose() {
 }
 
 Result<Reply> Client::send(const Query& asked, std::chrono::seconds deadline) {
-  const Query query = servers_.size() > 1 ? with_idempotency_key(asked) : asked;
+  Query query = servers_.size() > 1 ? with_idempotency_key(asked) : asked;
+  ESAAS_CHECK(prepare(query));
   const bool is_repeatable = query.method == "GET" || has_idempotency_key(query);
   std::optional<Reply> unknown;  // outweighs a later "nothing was changed"
   for (const auto end = Clock::now() + kFailoverMax;; std::this_thread::sleep_for(kRetryPause)) {
@@ -197,8 +199,9 @@ Result<Reply> Client::send(const Query& asked, std::chrono::seconds deadline) {
   }
 }
 
-Result<Reply> Client::stream(const Query& query, const std::function<bool(std::string_view)>& take,
+Result<Reply> Client::stream(Query query, const std::function<bool(std::string_view)>& take,
                              std::chrono::seconds silence) {
+  ESAAS_CHECK(prepare(query));
   return choose().perform(query, &take, silence);
 }
 
@@ -212,6 +215,9 @@ Result<Reply> expect_success(Reply reply) {
   if (const auto detail = string_at(*value, {"detail"}); !detail.empty()) error.detail = detail;
   error.field = string_at(*value, {"field"});
   error.rule = string_at(*value, {"rule"});
+  if (error.field == "at" && error.rule == "known_parameter")
+    error.detail =
+        "--at: this command shows only the present; what was declared is in `esaas cluster show -o yaml --at`";
   return std::unexpected(std::move(error));
 }
 

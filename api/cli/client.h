@@ -32,7 +32,8 @@ struct Reply {
   std::string content_type;
   std::string body;
   std::string etag;
-  std::string cursor;  ///< ESaaS-Cursor: where an export begins
+  std::string cursor;        ///< ESaaS-Cursor: where an export begins
+  std::string warning = {};  ///< ESaaS-Warning
 };
 
 struct Query {
@@ -40,7 +41,7 @@ struct Query {
   std::string target;
   std::string body = {};  ///< JSON
   std::vector<std::pair<std::string, std::string>> headers = {};
-  /// Of a stream: called with what the answer begins with, before its first piece.
+  /// Called with what the answer begins with, before its first piece.
   std::function<void(const Reply& head)> on_head = nullptr;
 };
 
@@ -57,8 +58,11 @@ class Client {
 
   /// Hands the body of an answer on piece by piece until it ends or `take` answers false. A status other than 200 is
   /// given back as a Reply without a piece. `silence` is the longest wait for a piece.
-  Result<Reply> stream(const Query& query, const std::function<bool(std::string_view piece)>& take,
+  Result<Reply> stream(Query query, const std::function<bool(std::string_view piece)>& take,
                        std::chrono::seconds silence);
+
+  /// Sees each request before it is sent, and may add to it or refuse it.
+  std::function<Result<void>(Query&)> prepare = [](Query&) -> Result<void> { return {}; };
 
  private:
   class Impl;

@@ -33,6 +33,7 @@ void add_elasticsearch_commands(CLI::App& cluster, Session& session, Action& act
 void add_plain_changes(CLI::App& cluster, Session& session, Action& action);
 void add_why_commands(CLI::App& app, Session& session, Action& action);
 /// Below `esaas tenant`.
+void add_tenant_show(CLI::App& tenant, const Session& session, Action& action);
 void add_tenant_policies(CLI::App& tenant, Session& session, Action& action);
 void add_quota_commands(CLI::App& tenant, Session& session, Action& action);
 void add_tenant_budget(CLI::App& tenant, Session& session, Action& action);
@@ -79,6 +80,8 @@ void add_what_if_command(CLI::App& app, const Session& session, Action& action);
 
 /// --reason, --if-match, --dry-run, --wait and so on.
 void add_change_options(CLI::App& command, ChangeOptions& change);
+/// Those of them that a change without an operation takes. Returns --reason.
+CLI::Option* add_logged_change_options(CLI::App& command, ChangeOptions& change);
 
 /// Prints the answer to a GET as it comes, as of the session's `at`. The exit code.
 int print_stream(const Session& session, const std::string& target);

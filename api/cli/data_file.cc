@@ -2,12 +2,16 @@
 
 #include <algorithm>
 #include <array>
+#include <filesystem>
 #include <fstream>
 #include <utility>
 
 #include "api/cli/yaml_text.h"
+#include "core/base/json_reading.h"
 #include "core/base/proto_json.h"
 #include "core/base/saved_text.h"
+#include "core/base/units.h"
+#include "core/commands/contents.h"
 
 namespace esaas::api::cli {
 namespace {
@@ -34,11 +38,45 @@ Result<std::string> read_bytes(const std::string& path, std::string_view field) 
   return fail(ErrorCode::kInvalidArgument, "cannot read " + path, std::string(field), "readable");
 }
 
+Result<void> read_named_file(boost::json::value& body, const std::filesystem::path& beside) {
+  if (text_at(body, {"from"}).empty()) return {};
+  const std::string path = beside.parent_path() / text_at(body, {"from"});
+  ESAAS_TRY(const std::string text, read_text_file(path, "from"));
+  if (text.size() > command::kContentBytesMax) {
+    return fail(ErrorCode::kInvalidArgument,
+                path + " has " + bytes_text(text.size()) + ", and all declared content may have " +
+                    bytes_text(command::kContentBytesMax),
+                "from", "length");
+  }
+  body = boost::json::object{{"text", text}};
+  return {};
+}
+
 }  // namespace
 
 Result<std::string> read_text_file(const std::string& path, std::string_view field) {
   ESAAS_TRY(const std::string bytes, read_bytes(path, field));
-  return saved_text(bytes);
+  std::string text = saved_text(bytes);
+  const std::size_t line = line_that_is_not_utf8(text);
+  if (line == 0) return text;
+  return fail(ErrorCode::kInvalidArgument,
+              path + ": line " + std::to_string(line) + ": is not valid UTF-8: save the file as UTF-8",
+              std::string(field), "utf8");
+}
+
+Result<void> read_content_items(boost::json::value* items, const std::string& path) {
+  if (items != nullptr && items->is_object()) {
+    for (auto& [key, body] : items->get_object()) {
+      if (key.starts_with("file/")) ESAAS_CHECK(read_named_file(body, path));
+    }
+  }
+  if (items == nullptr || !items->is_array()) return {};
+  for (boost::json::value& item : items->get_array()) {
+    if (json_at(item, {"body"}).is_null()) continue;
+    for (const char* shown : {"status", "drift"}) item.get_object().erase(shown);
+    if (string_at(item, {"kind"}) == "file") ESAAS_CHECK(read_named_file(item.at("body"), path));
+  }
+  return {};
 }
 
 Result<DataFile> open_data_file(const std::string& path, std::string_view field) {

@@ -17,7 +17,7 @@ struct DataFile {
   boost::json::value value;
 };
 
-/// As UTF-8, however an editor has saved it.
+/// As UTF-8, also if it was saved as UTF-16 or UTF-32. Other encodings cannot be told apart, and are refused.
 Result<std::string> read_text_file(const std::string& path, std::string_view field);
 
 /// A file is JSON when it begins with { or [, else YAML. kInvalidArgument, naming `field`: it cannot be read, is too
@@ -25,6 +25,10 @@ Result<std::string> read_text_file(const std::string& path, std::string_view fie
 Result<DataFile> open_data_file(const std::string& path, std::string_view field = "file");
 /// The same of a file that has to hold an object.
 Result<DataFile> open_data_object(const std::string& path, std::string_view field = "file");
+
+/// Prepares the declared content of the file at `path`: reads each file that an item names by `from`, and drops what
+/// `content show` adds. `items` may be null, a list, or keyed by KIND/NAME.
+Result<void> read_content_items(boost::json::value* items, const std::string& path);
 
 /// Only their values.
 Result<boost::json::value> read_data_file(const std::string& path, std::string_view field = "file");

@@ -13,8 +13,14 @@ namespace {
 constexpr std::chrono::seconds kSilenceMax{45};
 constexpr int kAttemptsMax = 60;
 
-std::string one_line(const EventParser::Event& event, bool json) {
-  if (json) return event.data + "\n";
+/// JSON stays as the server sent it.
+std::string data_line(const EventParser::Event& event, const Session& session) {
+  if (session.output != "yaml") return event.data + "\n";
+  return session.data_text(parse_json(event.data).value_or(boost::json::value(event.data)));
+}
+
+std::string one_line(const EventParser::Event& event, const Session& session) {
+  if (session.json) return data_line(event, session);
   const auto value = parse_json(event.data);
   if (!value || !value->is_object()) return event.data + "\n";
   const auto& object = value->get_object();
@@ -29,8 +35,8 @@ std::string one_line(const EventParser::Event& event, bool json) {
 }
 
 /// "snapshot  cluster  search": an object of the fleet, by its name.
-std::string object_line(const EventParser::Event& event, bool json) {
-  if (json) return event.data + "\n";
+std::string object_line(const EventParser::Event& event, const Session& session) {
+  if (session.json) return data_line(event, session);
   const auto value = parse_json(event.data);
   if (!value || !value->is_object()) return event.data + "\n";
   const auto& object = value->get_object();
@@ -46,19 +52,19 @@ std::string object_line(const EventParser::Event& event, bool json) {
 /// Prints what a stream brings.
 class Printer {
  public:
-  Printer(bool json, bool snapshot) : json_(json), awaits_snapshot_(snapshot) {}
+  Printer(const Session& session, bool snapshot) : session_(session), awaits_snapshot_(snapshot) {}
 
   /// False: nobody reads any more.
   bool take(const EventParser::Event& event) {
     if (awaits_snapshot_ && event.kind == "snapshot") {
-      held_ += object_line(event, json_);
+      held_ += object_line(event, session_);
       return true;
     }
     if (awaits_snapshot_ && event.kind == "snapshot_end") {
       awaits_snapshot_ = false;
       std::cout << std::exchange(held_, {}) << end_line(event) << std::flush;
     } else {
-      std::cout << one_line(event, json_) << std::flush;
+      std::cout << one_line(event, session_) << std::flush;
     }
     return static_cast<bool>(std::cout);
   }
@@ -67,10 +73,10 @@ class Printer {
 
  private:
   [[nodiscard]] std::string end_line(const EventParser::Event& event) const {
-    return json_ ? event.data + "\n" : "snapshot  as of event " + event.id + "\n";
+    return session_.json ? data_line(event, session_) : "snapshot  as of event " + event.id + "\n";
   }
 
-  bool json_;
+  const Session& session_;
   bool awaits_snapshot_;
   std::string held_;
 };
@@ -127,7 +133,10 @@ int follow_events(const Session& session, const Follow& follow) {
   constexpr unsigned kOk = 200;
   constexpr unsigned kNoContent = 204;
   EventParser parser;
-  Printer printer(session.json, follow.snapshot);
+  // Said now, since a stream has no end.
+  if (session.output == "csv" || session.output == "wide") session.no_effect("--output", "on this output");
+  session.use->format = true;
+  Printer printer(session, follow.snapshot);
   int attempts = 0;
   const auto print = [&](const EventParser::Event& event) {
     attempts = 0;

@@ -2,35 +2,78 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+#include <cctype>
 #include <functional>
 #include <vector>
+
+#include "api/cli/command_tree.h"
+#include "api/cli/spellings.h"
+#include "api/cli/unit_text.h"
 
 namespace esaas::api::cli {
 namespace {
 
-std::vector<const CLI::App*> shown_commands(const CLI::App& app) {
-  return app.get_subcommands([](const CLI::App* command) { return !command->get_group().empty(); });
+std::vector<const CLI::Option*> shown_options(const CLI::App& app) {
+  auto options = options_of(app);
+  std::erase_if(options, [](const CLI::Option* option) { return option->get_group().empty(); });
+  return options;
 }
 
-std::vector<const CLI::Option*> shown_options(const CLI::App& app) {
-  return app.get_options([](const CLI::Option* option) { return !option->get_group().empty(); });
+/// "-w,--wait". Long names after the first are released spellings.
+std::string names_of(const CLI::Option& option, bool with_released = false) {
+  std::string names = option.get_positional() ? option.get_name(true) + "," : "";
+  for (const std::string& name : option.get_snames()) names += "-" + name + ",";
+  for (const std::string& name : option.get_lnames()) {
+    if (with_released || name == option.get_lnames().front()) names += "--" + name + ",";
+  }
+  names.pop_back();
+  return names;
+}
+
+std::string type_of(const CLI::Option& option) {
+  if (option.get_items_expected_max() == 0) return {};
+  const std::string type = option.get_type_name();
+  for (const char* unit : {kDurationType, kSizeType, "CPU"}) {
+    if (type.contains(unit)) return std::string(" ") + unit;
+  }
+  if (type.starts_with("TEXT:{")) return " " + type.substr(5);
+  return type.contains("INT") || type.contains("FLOAT") ? " NUMBER" : " TEXT";
+}
+
+std::string help_row(const std::string& left, const std::string& right, std::size_t width) {
+  return left.size() < width ? fmt::format("  {:<{}}{}\n", left, width, right)
+                             : fmt::format("  {}\n  {:<{}}{}\n", left, "", width, right);
+}
+
+std::string help_row(const CLI::Option& option, bool with_released) {
+  std::string left = names_of(option, with_released) + type_of(option);
+  if (option.get_items_expected_max() > 1) left += " ...";
+  if (option.get_required()) left += " REQUIRED";
+  std::string right = option.get_description();
+  if (!option.get_default_str().empty()) right += "; default " + option.get_default_str();
+  for (const CLI::Option* other : option.get_needs()) right += "; needs " + other->get_name();
+  if (!option.get_envname().empty()) right += " [" + option.get_envname() + "]";
+  return help_row(left, right, 28);
 }
 
 /// The app first, then each command before those below it. `path` begins with a space: " cluster create".
 void visit(const CLI::App& app, const std::string& path,
            const std::function<void(const CLI::App&, const std::string&)>& each) {
   each(app, path);
-  for (const CLI::App* command : shown_commands(app)) visit(*command, path + " " + command->get_name(), each);
+  for (const CLI::App* command : app.get_subcommands(nullptr)) {
+    if (is_variant(*command) || (!command->get_name().empty() && !command->get_group().empty()))
+      visit(*command, path + " " + command->get_name(), each);
+  }
 }
 
 std::string words_after(const CLI::App& app) {
   std::string words;
   for (const CLI::App* command : shown_commands(app)) words += command->get_name() + " ";
   for (const CLI::Option* option : shown_options(app)) {
-    for (const std::string& name : option->get_lnames()) words += "--" + name + " ";
+    if (option->nonpositional()) words += option->get_name() + " ";
   }
-  if (!words.empty()) words.pop_back();
-  return words;
+  return words + "--help";
 }
 
 std::string arguments_of(const CLI::App& app) {
@@ -79,9 +122,9 @@ constexpr std::string_view kCompleter = R"script(_esaas() {
       [[ " --server --token-file --ca-file " != *" $option "* ]] || { word=${word//[\"\']/}; server+=("$option" "${word/#\~/$HOME}"); }
       [[ $option != --cluster ]] || cluster=$word
       option=''
+    elif [[ -n ${_esaas_words[$command $word]+known} ]]; then command+=" $word"
     elif [[ $word == -* ]]; then
       [[ ${_esaas_valued[$command]}${_esaas_valued[esaas]} != *" $word "* ]] || option=$word
-    elif [[ -n ${_esaas_words[$command $word]+known} ]]; then command+=" $word"
     else
       [[ $given != 0 ]] || cluster=$word
       given=$((given + 1))
@@ -103,7 +146,7 @@ constexpr std::string_view kCompleter = R"script(_esaas() {
     fi
   else
     word=${_esaas_words[$command]}
-    [[ $command == esaas ]] || word+=" --server --token-file --ca-file --json --output --at"
+    [[ $command == esaas ]] || word+=" --server --token-file --ca-file --output --at"
     COMPREPLY=($(compgen -W "$word" -- "$current"))
   fi
 }
@@ -129,8 +172,7 @@ std::string escaped(std::string_view text) {
 }
 
 std::string describe(const CLI::Option& option) {
-  std::string name = option.get_positional() ? option.get_name() : option.get_name(false, true);
-  if (!option.get_positional() && option.get_items_expected_max() > 0) name += " " + option.get_type_name();
+  const std::string name = names_of(option) + (option.get_positional() ? "" : type_of(option));
   std::string text = ".TP\n\\fB" + escaped(name) + "\\fR\n" + escaped(option.get_description());
   if (!option.get_default_str().empty()) text += " (" + escaped(option.get_default_str()) + ")";
   if (!option.get_envname().empty()) text += " [" + escaped(option.get_envname()) + "]";
@@ -139,13 +181,43 @@ std::string describe(const CLI::Option& option) {
 
 std::string describe(const CLI::App& app) {
   std::string text;
-  for (const CLI::Option* option : shown_options(app)) {
-    if (option->get_lnames() != std::vector<std::string>{"help"}) text += describe(*option);
-  }
+  for (const CLI::Option* option : shown_options(app)) text += describe(*option);
   return text;
 }
 
 }  // namespace
+
+std::string help_page(const CLI::App* app, const std::string& words, CLI::AppFormatMode mode) {
+  const bool is_all = mode == CLI::AppFormatMode::All;
+  std::vector<std::pair<std::string, std::string>> sections;
+  const auto section = [&](const std::string& title) -> std::string& {
+    const auto found = std::ranges::find(sections, title, [](const auto& one) { return one.first; });
+    return found != sections.end() ? found->second : sections.emplace_back(title, "").second;
+  };
+  for (const CLI::App* command : shown_commands(*app)) {
+    section(command->get_group() == "Subcommands" ? "Commands" : command->get_group()) +=
+        help_row(command->get_name(), command->get_description(), 14);
+  }
+  std::string text = app->get_description() + "\nUsage: " + words + (sections.empty() ? "" : " COMMAND");
+  for (const CLI::Option* option : is_all ? options_of(*app) : shown_options(*app)) {
+    std::string name = option->get_name(true);
+    for (char& c : name) c = static_cast<char>(std::toupper(static_cast<unsigned char>(c)));
+    if (option->get_positional()) text += option->get_required() ? " " + name : " [" + name + "]";
+    const std::string& group = option->get_group();
+    section(option->get_positional() ? "Arguments" : group.empty() ? "Options" : group) += help_row(*option, is_all);
+  }
+  text += " [OPTIONS]\n";
+  for (const CLI::App* group : app->get_subcommands([](const CLI::App* one) { return one->get_name().empty(); })) {
+    if (group->get_require_option_min() == 0) continue;
+    text += group->get_require_option_max() == 1 ? "Needs one of" : "Needs at least one of";
+    for (const CLI::Option* option : shown_options(*group)) text += " " + option->get_name();
+    text += "\n";
+  }
+  const bool is_top = app->get_parent() == nullptr;
+  if (is_all && is_top) section("Earlier spellings, which keep working") = released_spellings();
+  for (const auto& [title, rows] : sections) text.append(is_top ? "" : "\n").append(title).append(":\n").append(rows);
+  return is_top ? text + app->get_footer() + "\n" : text;
+}
 
 std::string completion_for_bash(const CLI::App& app) {
   std::string words;
@@ -156,7 +228,7 @@ std::string completion_for_bash(const CLI::App& app) {
     const std::string key = "  ['" + app.get_name() + path + "']='";
     words += key + words_after(command) + "'\n";
     // The name of what is created is not there yet.
-    if (command.get_name() != "create") arguments += key + arguments_of(command) + "'\n";
+    if (path != " cluster create") arguments += key + arguments_of(command) + "'\n";
     valued += key + options_with_values(command) + "'\n";
     choices += key + choices_of(command) + "'\n";
   });

@@ -1,19 +1,15 @@
 #pragma once
-// What the server answers as requests and events, in sentences. Pure.
+// What the server answers as requests, in sentences. Pure.
 
 #include <boost/json/array.hpp>
 #include <boost/json/object.hpp>
 
 #include <string>
-#include <vector>
 
 namespace esaas::api::cli {
 
 /// Gives operations or entries of the audit the members `by`, a name in place of the id in the member `user`, and
 /// `change`: what was asked, why, and what went wrong.
 void add_plain_words(boost::json::array& items, const std::string& user);
-
-/// A dry run, line by line.
-std::vector<std::string> preview_lines(const boost::json::object& preview);
 
 }  // namespace esaas::api::cli

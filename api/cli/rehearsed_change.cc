@@ -15,7 +15,8 @@ int run_rehearsed_change(const Session& session, const ChangeOptions& options, b
   ChangeOptions rehearsal = options;
   rehearsal.dry_run = false;
   rehearsal.wait = true;
-  return run_change(session, rehearsal, method, target + "?rehearse=only", body);
+  rehearsal.is_rehearsal = true;
+  return run_change(session, rehearsal, method, with_parameter(target, "rehearse=only"), body);
 }
 
 }  // namespace esaas::api::cli

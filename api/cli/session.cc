@@ -9,6 +9,7 @@
 #include <cstdlib>
 #include <iostream>
 #include <sstream>
+#include <utility>
 
 #include "api/cli/yaml_text.h"
 #include "core/base/proto_json.h"
@@ -47,7 +48,26 @@ bool wants_colours() {
 Result<std::unique_ptr<Client>> Session::connect() const {
   ESAAS_TRY(const auto addresses, parse_servers(server));
   ESAAS_TRY(const auto token, read_token(token_file));
-  return std::make_unique<Client>(addresses, token, ca_file);
+  auto client = std::make_unique<Client>(addresses, token, ca_file);
+  use->server = true;
+  client->prepare = [session = *this](Query& query) -> Result<void> {
+    if (query.method != "GET") {
+      if (!session.at.empty())
+        return fail(ErrorCode::kInvalidArgument, "--at: past states are read-only", "at", "only_read");
+      session.use->change = true;
+    }
+    query.target = with_query(query.target, {{"typed_age", session.ambiguous_age}});
+    query.on_head = [&session, next = query.on_head](const Reply& head) {
+      if (!head.warning.empty()) session.note("warning: " + head.warning);
+      if (next) next(head);
+    };
+    return {};
+  };
+  return client;
+}
+
+void Session::note(const std::string& text) const {
+  if (use->notes.insert(text).second) std::cerr << "esaas: " << text << "\n";
 }
 
 Result<json::object> to_object(const Reply& reply) {
@@ -58,6 +78,7 @@ Result<json::object> to_object(const Reply& reply) {
 
 std::string Session::as_of(const std::string& target) const {
   if (at.empty()) return target;
+  use->at = true;
   return target + (target.find('?') == std::string::npos ? "?at=" : "&at=") + percent_encode(from_local_time(at));
 }
 
@@ -98,13 +119,21 @@ int Session::print_list(const std::string& target, std::size_t limit, const std:
   return print_items(list(target, limit), columns);
 }
 
-void Session::print_data(const json::value& value) const {
-  std::cout << (output == "yaml" ? to_yaml(value) : json::serialize(value) + "\n");
+void Session::print_data(const json::value& value) const { std::cout << data_text(value); }
+
+std::string Session::data_text(const json::value& value) const {
+  const bool is_further = json && std::exchange(use->format, true);
+  return output == "yaml" ? (is_further ? "---\n" : "") + to_yaml(value) : json::serialize(value) + "\n";
+}
+
+void Session::print_outcome(const json::value& answer, const std::string& sentence) const {
+  std::cout << (json ? data_text(answer) : sentence + "\n");
 }
 
 Time wall_clock() { return std::chrono::floor<Duration>(std::chrono::system_clock::now()); }
 
 std::optional<Terminal> Session::terminal() const {
+  if (output == "wide") use->format = true;
   if (json || (!output.empty() && output != "table") || ::isatty(STDOUT_FILENO) == 0) return std::nullopt;
   ::winsize size{};
   const bool is_known = ::ioctl(STDOUT_FILENO, TIOCGWINSZ, &size) == 0 && size.ws_col > 0;
@@ -130,6 +159,7 @@ std::string Session::text_of(const json::array& items, const std::vector<Column>
   std::vector<Column> shown = columns;
   std::erase_if(shown, [&](const Column& one) { return one.shown == (screen ? Shown::kInPipe : Shown::kOnTerminal); });
   if (screen) return terminal_table(items, shown, *screen);
+  if (!json) use->format = true;
   if (output == "csv") return csv(items, shown);
   if (output != "wide") return table(items, shown);
   return table(items, WideColumns(items, shown).columns, ::isatty(STDOUT_FILENO) == 1 && wants_colours());
@@ -153,12 +183,16 @@ int Session::print_object(const std::string& target, const std::vector<Column>& 
     return kSuccess;
   }
   leave_out_brief_holds(*object);
+  std::vector<Column> shown = columns;
+  if (!terminal() && output != "wide")
+    std::erase_if(shown, [](const Column& one) { return one.shown == Shown::kOnTerminal; });
   if (output == "csv") {
-    std::cout << csv({*object}, columns);
+    use->format = true;
+    std::cout << csv({*object}, shown);
     return kSuccess;
   }
   std::string text;
-  for (const auto& column : columns) {
+  for (const auto& column : shown) {
     const std::string lines = field(*object, column);
     if (lines.empty()) continue;
     const auto table = tables.find(column.path);
@@ -171,7 +205,7 @@ int Session::print_object(const std::string& target, const std::vector<Column>& 
 }
 
 std::string with_query(std::string path, const std::vector<std::pair<std::string, std::string>>& parameters) {
-  char separator = '?';
+  char separator = path.contains('?') ? '&' : '?';
   for (const auto& [name, value] : parameters) {
     if (value.empty()) continue;
     path += separator + name + "=" + percent_encode(name == "from" || name == "to" ? from_local_time(value) : value);

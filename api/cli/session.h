@@ -8,6 +8,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -25,8 +26,24 @@ struct Session {
   std::string token_file;
   std::string ca_file;
   bool json = false;
-  std::string output;  ///< csv, yaml, or wide: every member; empty: a table
-  std::string at;      ///< a seq or a time: what is read is as it was then; empty: as it is
+  std::string output;              ///< csv, yaml, or wide: every member; empty: a table
+  std::string at;                  ///< a seq or a time: what is read is as it was then; empty: as it is
+  std::string ambiguous_age = {};  ///< as it was typed, for the server to judge
+
+  /// What the command has made use of, so that a flag without effect can be reported. Copies of a session share it.
+  struct Use {
+    bool server = false;
+    bool change = false;
+    bool at = false;
+    bool format = false;
+    std::set<std::string> notes;
+  };
+  std::shared_ptr<Use> use = std::make_shared<Use>();
+
+  /// Prints a line on standard error, once.
+  void note(const std::string& text) const;
+  /// "--limit has no effect with --count"
+  void no_effect(const std::string& flag, const std::string& why) const { note(flag + " has no effect " + why); }
 
   /// A client with the token of the file. kInvalidArgument: a bad URL, or a file that cannot be read.
   [[nodiscard]] Result<std::unique_ptr<Client>> connect() const;
@@ -46,6 +63,10 @@ struct Session {
 
   /// For `json`: as a line of JSON, or as YAML.
   void print_data(const boost::json::value& value) const;
+  /// The same as text. In YAML each value after the first begins a new document.
+  [[nodiscard]] std::string data_text(const boost::json::value& value) const;
+  /// The answer for `json`, otherwise the sentence.
+  void print_outcome(const boost::json::value& answer, const std::string& sentence) const;
   /// Where a table is printed for a person. Nothing: to a pipe or a file, or in another format.
   [[nodiscard]] std::optional<Terminal> terminal() const;
   /// Sentences, with a line break at the end. For a terminal they are wrapped, and have local times.

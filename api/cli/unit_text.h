@@ -9,6 +9,10 @@
 
 namespace esaas::api::cli {
 
+/// What --help shows as the type of such an option.
+inline constexpr const char* kDurationType = "DURATION";
+inline constexpr const char* kSizeType = "SIZE";
+
 /// For CLI::Option::transform: the text becomes a number of the unit.
 inline CLI::Validator in_unit(Unit unit) {
   return {[unit](std::string& text) {
@@ -17,7 +21,9 @@ inline CLI::Validator in_unit(Unit unit) {
             text = std::to_string(*amount);
             return std::string();
           },
-          ""};
+          unit == Unit::kSeconds ? kDurationType
+          : unit == Unit::kMib   ? kSizeType
+                                 : "CPU"};
 }
 
 }  // namespace esaas::api::cli

@@ -12,6 +12,7 @@
 #include <charconv>
 #include <optional>
 #include <tuple>
+#include <utility>
 #include <vector>
 
 #include "core/base/saved_text.h"
@@ -35,6 +36,12 @@ Error mistake(const YAML::Mark& mark, const std::string& what) {
   return {ErrorCode::kInvalidArgument, where + what, "", "yaml"};
 }
 
+/// The parser's own words do not name a character that looks like a space.
+std::string unseen_cause(std::string_view text) {
+  if (text.contains("\n\t")) return "; the file is indented with tabs, and YAML takes only spaces";
+  return text.contains("\u00a0") ? "; the file has no-break spaces, which YAML does not take for spaces" : "";
+}
+
 template <typename Number>
 std::optional<json::value> number_written_so(const std::string& text) {
   Number number{};
@@ -46,11 +53,18 @@ std::optional<json::value> number_written_so(const std::string& text) {
   return json::value(number);
 }
 
-json::value scalar(const YAML::Node& node) {
+/// The body of declared content, under "body" or KIND/NAME, is the engine's JSON, where 1.0 is a number.
+bool opens_body(std::string_view key, bool is_mapping) { return is_mapping && (key == "body" || key.contains('/')); }
+
+json::value scalar(const YAML::Node& node, bool is_in_body) {
+  static const re2::RE2 kFraction(R"(-?(?:0|[1-9][0-9]*)\.[0-9]+(?:[eE][-+]?[0-9]+)?)");
   const std::string& text = node.Scalar();
   if (node.Tag() == "!") return json::value(text);  // it was quoted
   if (text == "true" || text == "True" || text == "TRUE") return true;
   if (text == "false" || text == "False" || text == "FALSE") return false;
+  if (double number = 0; is_in_body && re2::RE2::FullMatch(text, kFraction) &&
+                         std::from_chars(text.data(), text.data() + text.size(), number).ec == std::errc{})
+    return number;
   if (text.empty() || text.find_first_not_of("-.0123456789") != std::string::npos) return json::value(text);
   if (auto number = number_written_so<std::int64_t>(text)) return std::move(*number);
   if (auto number = number_written_so<std::uint64_t>(text)) return std::move(*number);
@@ -83,7 +97,7 @@ class Converter {
       }
       return all.size() == 1 ? convert(all.front(), "", 0) : sequence(all, "", 0);
     } catch (const YAML::Exception& problem) {
-      return std::unexpected(mistake(problem.mark, problem.msg));
+      return std::unexpected(mistake(problem.mark, problem.msg + unseen_cause(text)));
     }
   }
 
@@ -97,7 +111,7 @@ class Converter {
     switch (node.Type()) {
       case YAML::NodeType::Undefined:
       case YAML::NodeType::Null: return json::value(nullptr);
-      case YAML::NodeType::Scalar: return scalar(node);
+      case YAML::NodeType::Scalar: return scalar(node, is_in_body_);
       case YAML::NodeType::Sequence: return sequence(node, path, depth);
       case YAML::NodeType::Map: return map(node, path, depth);
     }
@@ -132,7 +146,9 @@ class Converter {
       const std::string inner = lines_ == nullptr ? "" : path + (path.empty() ? "" : ".") + name;
       bytes_ += name.size();
       note(inner, member.first);
+      const bool was_in_body = std::exchange(is_in_body_, is_in_body_ || opens_body(name, member.second.IsMap()));
       ESAAS_TRY(auto value, convert(member.second, inner, depth + 1));
+      is_in_body_ = was_in_body;
       if (!object.emplace(name, std::move(value)).second) {
         return std::unexpected(mistake(member.first.Mark(), "\"" + name + "\" is given twice"));
       }
@@ -146,6 +162,7 @@ class Converter {
   }
 
   Lines* lines_;
+  bool is_in_body_ = false;
   std::size_t values_ = 0;
   std::size_t bytes_ = 0;
 };
@@ -158,26 +175,32 @@ void emit_text(std::string_view text, YAML::Emitter& out) {
   out << std::string(text);
 }
 
-void emit(const json::value& value, YAML::Emitter& out) {
+std::string fraction_text(double number, bool is_in_body) {
+  std::string text = fmt::format("{}", number);
+  if (is_in_body && !text.contains('.')) text.insert(std::min(text.find('e'), text.size()), ".0");
+  return text;
+}
+
+void emit(const json::value& value, YAML::Emitter& out, bool is_in_body = false) {
   if (const auto* object = value.if_object()) {
     if (object->empty()) out << YAML::Flow;
     out << YAML::BeginMap;
     for (const auto& [name, member] : *object) {
       emit_text(name, out << YAML::Key);
-      emit(member, out << YAML::Value);
+      emit(member, out << YAML::Value, is_in_body || opens_body(name, member.is_object()));
     }
     out << YAML::EndMap;
   } else if (const auto* items = value.if_array()) {
     if (std::ranges::all_of(*items, &json::value::is_primitive)) out << YAML::Flow;
     out << YAML::BeginSeq;
-    for (const json::value& item : *items) emit(item, out);
+    for (const json::value& item : *items) emit(item, out, is_in_body);
     out << YAML::EndSeq;
   } else if (value.is_string()) {
     emit_text(value.get_string(), out);
   } else if (value.is_null()) {
     out << YAML::Null;
   } else {
-    out << (value.is_double() ? fmt::format("{}", value.get_double()) : json::serialize(value));
+    out << (value.is_double() ? fraction_text(value.get_double(), is_in_body) : json::serialize(value));
   }
 }
 

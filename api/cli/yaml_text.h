@@ -12,8 +12,9 @@
 namespace esaas::api::cli {
 
 /// Several documents ("---") are an array of those that are not empty. A plain scalar is a number only when the number
-/// is written like it: 1.10 and 007 stay text, for versions and settings. The key `<<` merges mappings into its own,
-/// below what that has itself. kInvalidArgument with line and column: no YAML, a key twice, or beyond a limit.
+/// is written like it: 1.10 and 007 stay text, for versions and settings, but 1.10 is a number in a declared body. The
+/// key `<<` merges mappings into its own, below what that has itself. kInvalidArgument with line and column: no YAML, a
+/// key twice, or beyond a limit.
 Result<boost::json::value> parse_yaml(const std::string& text);
 
 /// What `parse_yaml` reads as the same value.

@@ -16,6 +16,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "api/http/limits.h"
 #include "api/http/request.h"
@@ -65,6 +66,9 @@ class Exchange : public std::enable_shared_from_this<Exchange> {
   boost::asio::awaitable<loop::FairShares::Lease> take_share(loop::FairShares& shares,
                                                              std::chrono::steady_clock::duration patience);
 
+  /// An exchange has one wait at a time. A fork has the same request and holder, and waits beside it.
+  std::shared_ptr<Exchange> fork();
+
   /// The server is stopping: streams end.
   [[nodiscard]] bool stopping() const { return stopping_; }
   /// The client of a stream has closed: nothing new is worth waiting for. One that has only ended its own side, which
@@ -80,6 +84,7 @@ class Exchange : public std::enable_shared_from_this<Exchange> {
  private:
   Shard& shard_;
   boost::asio::steady_timer timer_;
+  std::vector<std::weak_ptr<Exchange>> forks_;
   std::uint64_t ticket_ = 0;
   bool woken_ = false;
   bool stopping_ = false;

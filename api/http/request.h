@@ -22,6 +22,7 @@ struct Request {
   std::string content_type;
   std::string idempotency_key;
   std::string if_match;
+  std::string if_none_match;
   std::string last_event_id;
   std::string accept_encoding;
   std::string cookie;

@@ -49,6 +49,7 @@ void take_headers(const Message& message, Request& request) {
                      {"Content-Type", &Request::content_type},
                      {"Idempotency-Key", &Request::idempotency_key},
                      {"If-Match", &Request::if_match},
+                     {"If-None-Match", &Request::if_none_match, ", "},
                      {"Last-Event-ID", &Request::last_event_id},
                      {"X-Reason", &Request::reason},
                      {"X-Emergency", &Request::emergency},

@@ -45,6 +45,15 @@ boost::asio::awaitable<loop::FairShares::Lease> Exchange::take_share(loop::FairS
   }
 }
 
+std::shared_ptr<Exchange> Exchange::fork() {
+  auto forked = std::make_shared<Exchange>(shard_, limits, peer_address);
+  forked->request = request;
+  forked->holder = holder;
+  std::erase_if(forks_, [](const auto& one) { return one.expired(); });
+  forks_.push_back(forked);
+  return forked;
+}
+
 void Exchange::wake(std::uint64_t ticket) {
   if (ticket != ticket_) return;
   woken_ = true;
@@ -64,6 +73,9 @@ void Exchange::hang_up() {
 void Exchange::abandon() {
   stopping_ = true;
   timer_.cancel();
+  for (const auto& one : forks_) {
+    if (const auto forked = one.lock()) forked->abandon();
+  }
 }
 
 Shard::Shard() {

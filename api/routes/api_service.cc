@@ -8,7 +8,9 @@
 
 #include "api/http/problem.h"
 #include "api/messages/recognise.h"
+#include "api/routes/ambiguous_input.h"
 #include "api/routes/call.h"
+#include "api/routes/etag.h"
 #include "api/routes/monitoring/metrics.h"
 #include "api/routes/past_call.h"
 #include "api/routes/visible.h"
@@ -25,6 +27,11 @@ std::string_view path_of(std::string_view target) { return target.substr(0, targ
 bool is_dry_run(const http::Target& target) {
   const auto found = std::ranges::find(target.query, "dry_run", [](const auto& parameter) { return parameter.first; });
   return found != target.query.end() && found->second != "false";
+}
+
+void add_unless_set(http::Response& response, const char* header, const std::string& value) {
+  if (std::ranges::none_of(response.headers, [&](const auto& one) { return one.first == header; }))
+    response.headers.emplace_back(header, value);
 }
 
 std::string needed_for(const auth::Access& access) {
@@ -77,6 +84,7 @@ asio::awaitable<http::Response> ApiService::handle(std::shared_ptr<http::Exchang
   refusals_.tell_rest();
   auto response =
       result ? std::move(*result) : http::problem_response(result.error(), path_of(exchange->request.target));
+  if (!way.warning.empty()) response.headers.emplace_back("ESaaS-Warning", way.warning);
   if (exchange->request.messages == "true" && response.content_type.ends_with("json") && !response.body.empty())
     co_await add_messages(foundation_.reads, exchange, response);
   foundation_.metrics.count_request(way.route_index, response.status, std::chrono::steady_clock::now() - begin);
@@ -147,11 +155,14 @@ asio::awaitable<Result<http::Response>> ApiService::dispatch(std::shared_ptr<htt
     if (route.verb == http::Verb::kGet && (route.path != "/v1/ledger" || !call.caller.tenant.empty())) {
       ESAAS_CO_CHECK(co_await check_tenant_parameter(call));
     }
+    ESAAS_CO_TRY(way.warning, check_ambiguous_input(call));
   }
   if (route.takes_at) {
     if (const auto at = take_at(call.target)) co_return co_await answer_as_of(call, route, *at);
   }
+  const std::string etag = current_etag(call);
   auto answered = co_await answer(call, route);
+  if (answered && !etag.empty()) add_unless_set(*answered, "ETag", etag);
   if (route.access.open) way.caller = call.caller;  // whose sign-in it was
   if (!call.cluster.empty()) way.cluster = call.cluster;
   if (call.refused_part) {

@@ -27,6 +27,7 @@ class ApiService final : public http::Service {
     command::Caller caller = {};
     bool is_change = false;  ///< asked for, and not as a dry run
     std::string cluster = {};
+    std::string warning = {};
   };
   boost::asio::awaitable<Result<http::Response>> dispatch(std::shared_ptr<http::Exchange> exchange, Way& way);
   void note_refusal(const http::Exchange& exchange, const Way& way, const Error& error);

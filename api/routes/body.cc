@@ -118,8 +118,7 @@ Result<std::optional<std::uint64_t>> if_match_of(const http::Request& request) {
   const auto* end = digits.data() + digits.size();
   const auto parsed = std::from_chars(digits.data(), end, revision);
   if (!quoted || parsed.ec != std::errc{} || parsed.ptr != end) {
-    return fail(ErrorCode::kInvalidArgument, "If-Match must be the ETag of a cluster, such as \"42\" in quotes",
-                "If-Match", "etag");
+    return fail(ErrorCode::kInvalidArgument, "If-Match must be one ETag, such as \"42\" in quotes", "If-Match", "etag");
   }
   return std::optional<std::uint64_t>(revision);
 }

@@ -20,6 +20,7 @@
 #include "api/http/response.h"
 #include "api/http/target.h"
 #include "api/routes/clusters/offering.h"
+#include "api/routes/fleet/planned_cache.h"
 #include "api/routes/read_pool.h"
 #include "api/routes/shares.h"
 #include "core/base/time.h"
@@ -80,6 +81,7 @@ struct Foundation {
   std::shared_ptr<reports::FirewallTable> firewall = std::make_shared<reports::FirewallTable>();
   SecretFiles* secret_files = nullptr;  ///< null: this controller launches nothing
   std::shared_ptr<Shares> shares = std::make_shared<Shares>(limits);
+  std::shared_ptr<PlannedCache> planned = std::make_shared<PlannedCache>();
 };
 
 struct Call {
@@ -115,6 +117,7 @@ struct Route {
   bool takes_at = false;
   Standby standby = Standby::kCopy;
   int change = 0;  ///< the number of a field of model::Request; 0: none
+  std::optional<command::Resource::Kind> resource = {};
 };
 
 std::span<const Route> all_routes();

@@ -10,7 +10,7 @@ Schema = dict[str, Any]
 ROLES = {"V": "VIEWER", "O": "OPERATOR", "B": "BILLING", "A": "ADMIN", "S": "SEARCHER"}
 STANDBY = {"copy": "kCopy", "leader": "kLeader", "own": "kOwn"}
 # They say how the server works, which is no part of the contract.
-INTERNAL = ("x-handler", "x-change", "x-sync", "x-standby")
+INTERNAL = ("x-handler", "x-change", "x-sync", "x-standby", "x-resource")
 
 
 def load(file: Path) -> Schema:
@@ -35,10 +35,20 @@ def read_paths() -> Schema:
                 raise SystemExit(f"{file}: {path} is declared in another file too")
             spell_out_parameters(item)
             paths[path] = item
+            resource = item.pop("x-resource", None)
+            for _, _, operation in operations_of({path: item}):
+                # Generators name a class after each tag, and code that was written for earlier versions uses "default".
+                operation["tags"] = ["default", file.parent.name]
+                if resource:
+                    operation["x-resource"] = resource
     for path, verb, operation in operations_of(paths):
         # Whatever is refused because its cluster has changed may be refused because it is frozen.
         if "IfMatch" in operation.get("parameters", []) or operation["operationId"] == "submit_batch":
             operation["parameters"] = [*operation["parameters"], "Emergency"]
+        if "x-resource" in operation and verb == "get":
+            operation["responses"]["200"]["headers"] = {"ETag": {"schema": {"type": "string"}}}
+        elif "x-resource" in operation:
+            operation["parameters"] = [*operation["parameters"], "IfMatch"]
         spell_out_parameters(operation)
         operation["responses"].setdefault("default", {"$ref": "#/components/responses/problem"})
         if verb == "get" and takes(operation, "at") == ("x-no-at" in operation):
@@ -78,9 +88,10 @@ def handlers_header(paths: Schema) -> str:
 def table_source(paths: Schema) -> str:
     def row(path: str, verb: str, one: Schema) -> str:
         change = f"model::Request::k{one['x-change'].title().replace('_', '')}FieldNumber" if "x-change" in one else "0"
+        resource = f"command::Resource::Kind::k{one['x-resource'].title().replace('_', '')}" if "x-resource" in one else "{}"
         return (f'    {{http::Verb::k{verb.title()}, "{path}", {access_of(one)}, Route::Handler(static_cast<'
                 f'{"Sync" if one.get("x-sync") else "Async"}Handler>({handler_of(one)})), {str(takes(one, "at")).lower()}, '
-                f'Route::Standby::{STANDBY[one.get("x-standby", "copy")]}, {change}}},\n')
+                f'Route::Standby::{STANDBY[one.get("x-standby", "copy")]}, {change}, {resource}}},\n')
 
     rows = "".join(row(*one) for one in operations_of(paths))
     return ('#include "api/routes/handlers.h"\n\nnamespace esaas::api {\nstd::span<const Route> all_routes() {\n'

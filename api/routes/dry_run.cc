@@ -1,27 +1,20 @@
-// The answers to ?dry_run=true (submit.h).
+#include "api/routes/dry_run.h"
 
 #include <algorithm>
 
 #include "api/routes/billing/quote_text.h"
 #include "api/routes/clusters/cluster_routes.h"
 #include "api/routes/clusters/look.h"
-#include "api/routes/clusters/policy_outlook.h"
-#include "api/routes/clusters/restore_outlook.h"
 #include "api/routes/operations/fit_preview.h"
 #include "api/routes/present.h"
 #include "api/routes/submit.h"
+#include "core/base/contains.h"
 #include "core/base/proto_json.h"
 #include "core/events/event.pb.h"
 #include "core/gate/node_steps.h"
-#include "core/model/request.h"
 #include "core/model/rule_names.h"
-#include "core/state/transfers.h"
-#include "reconcilers/fleet/preview/consequences.h"
-#include "reconcilers/fleet/preview/contents_outlook.h"
-#include "reconcilers/fleet/preview/data_moved.h"
 #include "reconcilers/fleet/preview/outlook.h"
-#include "reconcilers/fleet/preview/restart_time.h"
-#include "reconcilers/fleet/preview/write_block.h"
+#include "reconcilers/fleet/preview/preview_json.h"
 
 namespace esaas::api {
 namespace {
@@ -29,75 +22,71 @@ namespace {
 namespace asio = boost::asio;
 namespace json = boost::json;
 
-bool is_queued(const loop::Preview& previewed) {
-  return previewed.cluster != nullptr &&
-         std::ranges::count(previewed.cluster->queued_operations(), previewed.events.front().operation_id()) > 0;
-}
+/// Shared with the read pool.
+struct PreviewedSteps {
+  std::vector<std::string> ids;
+  std::vector<model::Request> requests;
+  bool is_queued = false;
+  std::shared_ptr<const state::Cluster> before;
+  Result<reconcile::Observation> seen = fail(ErrorCode::kUnavailable, "");
+  Room room;
+  std::vector<reconcile::Preview> previews;
+};
 
-/// Elasticsearch is asked only when the figures need it.
-asio::awaitable<Result<reconcile::Observation>> look_at_stores(const Call& call, std::string cluster,
-                                                               const model::Request& request) {
-  if (!reconcile::moves_what_nodes_keep(request)) co_return fail(ErrorCode::kUnavailable, "");
-  reconcile::Questions questions;
-  questions.stores = true;
-  questions.nodes = request.has_scale() || request.has_resize();
-  co_return co_await look_at(call, std::move(cluster), std::move(questions));
-}
-
-/// A queued change of size often corrects one that does not fit, so it is judged as if it began now.
-asio::awaitable<json::object> fit_of(const Call& call, std::shared_ptr<const state::Cluster> before,
-                                     const loop::Preview& previewed, const model::Request& request, bool is_single) {
-  std::shared_ptr<const state::Cluster> after = previewed.cluster;
-  if (is_queued(previewed) && !model::runs_alongside(request)) {
-    if (!request.has_scale() && !request.has_resize()) co_return unknown_fit("it waits for another operation");
-    after = std::make_shared<state::Cluster>(reconcile::with_size_of(request, *after));
+asio::awaitable<Result<std::shared_ptr<PreviewedSteps>>> judge_steps(const Call& call, const loop::Preview& checked,
+                                                                     std::vector<model::Request> later) {
+  const auto steps = std::make_shared<PreviewedSteps>();
+  for (const event::Event& event : checked.events) {
+    if (!event.has_operation_requested()) continue;
+    steps->ids.push_back(event.operation_id());
+    steps->requests.push_back(event.operation_requested().request());
   }
-  co_return co_await preview_fit(call, std::move(before), std::move(after), is_single);
+  std::ranges::move(later, std::back_inserter(steps->requests));
+  if (steps->ids.empty()) co_return steps;
+  std::string name = checked.cluster->name();
+  const auto tenant = call.foundation.front.tenant(checked.cluster->tenant());
+  const auto meters = call.foundation.front.status().copy_tallies;
+  const auto meter = meters != nullptr && meters->contains(name) ? meters->at(name) : nullptr;
+  if (!steps->requests.front().has_create()) {
+    const auto waits = [&](const std::string& id) { return contains(checked.cluster->queued_operations(), id); };
+    steps->is_queued =
+        !contains(steps->ids, checked.cluster->active_operation()) && std::ranges::any_of(steps->ids, waits);
+    ESAAS_CO_TRY(steps->before, steps->is_queued ? find_cluster_to_be(call, name) : find_cluster(call, name));
+    auto questions = reconcile::questions_for(*steps->before, steps->requests, tenant.get());
+    if (questions) steps->seen = co_await look_at(call, std::move(name), std::move(*questions));
+  }
+  if (std::ranges::any_of(steps->requests, reconcile::may_need_room))
+    steps->room = co_await look_at_room(call, checked.cluster->tenant());
+  std::function<Result<void>()> judge = [steps, tenant, meter, now = call.foundation.now()] {
+    steps->previews =
+        reconcile::preview_each(steps->requests, {.cluster = steps->before.get(),
+                                                  .is_queued = steps->is_queued,
+                                                  .tenant = tenant.get(),
+                                                  .seen = steps->seen ? &*steps->seen : nullptr,
+                                                  .why_unseen = steps->seen ? "" : steps->seen.error().detail,
+                                                  .room = steps->room.offers.get(),
+                                                  .why_no_room = steps->room.why_none,
+                                                  .meter = meter.get(),
+                                                  .now = now});
+    return Result<void>();
+  };
+  ESAAS_CO_CHECK(co_await call.foundation.reads.run<void>(call.exchange, std::move(judge)));
+  co_return steps;
 }
 
-asio::awaitable<std::vector<std::string>> look_at_contents(const Call& call, const state::Cluster& cluster,
-                                                           const model::Request& request) {
-  reconcile::Questions questions = reconcile::questions_about(cluster, request);
-  std::string name = cluster.name();
-  const auto seen = co_await look_at(call, std::move(name), std::move(questions));
-  if (seen) co_return reconcile::consequences_for_contents(cluster, request, *seen, call.foundation.now());
-  co_return std::vector<std::string>(1,
-                                     "It is not known what would change in the engine: " + seen.error().detail + ".");
-}
-
-json::object data_json(const reconcile::DataMoved& moved) {
-  if (!moved.unknown.empty()) return json::object{{"unknown", moved.unknown}};
-  return json::object{{"moved_bytes_min", moved.least},
-                      {"moved_bytes_max", moved.most},
-                      {"dropped_bytes", moved.dropped},
-                      {"estimated", moved.estimated},
-                      {"how", moved.how}};
-}
-
-void tell_of_data(const state::Cluster& cluster, const model::Request& request, const reconcile::DataMoved& moved,
-                  std::vector<std::string>& told) {
-  told.push_back(reconcile::sentence_of(moved));
-  if (!moved.obstacle.empty()) told.push_back("It would wait. " + moved.obstacle);
-  const Duration takes =
-      moved.most > 0 ? state::time_to_move(cluster, moved.most) : reconcile::restarts_of(cluster, request).recovery;
-  if (takes >= std::chrono::minutes{2}) told.push_back("Copying the shards may take about " + to_text(takes) + ".");
-}
-
-/// An operation that would be queued has no figures yet: they depend on those before it.
-Result<void> add_figures(const Call& call, const state::Cluster* before, const loop::Preview& previewed,
-                         const model::Request& request, json::object& object) {
-  if (previewed.cluster == nullptr || is_queued(previewed)) return {};
-  const auto nodes = reconcile::node_changes(before, *previewed.cluster, request);
-  object["nodes"] = {{"restarted", nodes.restarted},
-                     {"added", nodes.added},
-                     {"removed", nodes.removed},
-                     {"all_at_once", nodes.all_at_once}};
+Result<json::object> priced(const Call& call, const loop::Preview& checked, const state::Cluster* before,
+                            const reconcile::Preview& preview) {
+  json::object object = to_json(checked);
+  for (auto& member : reconcile::json_of(preview)) object[member.key()] = std::move(member.value());
+  const billing::PriceBook book = price_book_of(*call.foundation.front.head());
+  ESAAS_TRY(const auto monthly, monthly_cost(book, before, preview.after, call.foundation.now()));
+  if (monthly) object["impact"].as_object()["cost"] = monthly->shown();
   json::object& cost = object["cost"].emplace_object();
   if (before != nullptr) {
     ESAAS_TRY(cost["before"], present_quote(call, *before));
   }
-  ESAAS_TRY(cost["after"], present_quote(call, *previewed.cluster));
-  return {};
+  ESAAS_TRY(cost["after"], present_quote(call, preview.after));
+  return object;
 }
 
 }  // namespace
@@ -112,62 +101,48 @@ asio::awaitable<Result<loop::Preview>> ask_for_preview(const Call& call, loop::S
                                   "the controller did not answer in time; a preview changes nothing");
 }
 
+asio::awaitable<Result<Previews>> preview_operations(const Call& call, const loop::Preview& checked) {
+  std::vector<model::Request> none;
+  ESAAS_CO_TRY(const auto steps, co_await judge_steps(call, checked, std::move(none)));
+  Previews all{json::array(), reconcile::json_of(reconcile::Impact())};
+  if (steps->ids.empty()) co_return all;
+  for (std::size_t at = 0; at < steps->ids.size(); ++at) {
+    loop::Preview own = at == 0 ? loop::Preview{{}, checked.next, checked.holds} : loop::Preview();
+    std::ranges::copy_if(checked.events, std::back_inserter(own.events),
+                         [&](const event::Event& event) { return event.operation_id() == steps->ids[at]; });
+    const state::Cluster* before = at == 0 ? steps->before.get() : &steps->previews[at - 1].after;
+    ESAAS_CO_TRY(all.steps.emplace_back(nullptr), priced(call, own, before, steps->previews[at]));
+  }
+  ESAAS_CO_TRY(json::object whole,
+               priced(call, {}, steps->before.get(), reconcile::as_one(std::move(steps->previews))));
+  all.impact = std::move(whole["impact"].as_object());
+  co_return all;
+}
+
+asio::awaitable<Result<json::object>> preview_with_later(const Call& call, loop::Submission first,
+                                                         std::vector<model::Request> later) {
+  std::string name = std::get<command::SubmitOperation>(first.command).cluster;
+  const std::string version = std::get<command::SubmitOperation>(first.command).request.upgrade().version();
+  const auto cluster = call.foundation.front.cluster(name);
+  auto checked = co_await ask_for_preview(call, std::move(first));
+  if (!checked && cluster != nullptr && !version.empty() && reconcile::is_of_plugins(checked.error())) {
+    const auto seen = co_await look_at(call, std::move(name), reconcile::Questions());
+    if (seen) checked.error() = reconcile::with_other_obstacles(checked.error(), *cluster, version, *seen);
+  }
+  ESAAS_CO_CHECK(checked);
+  if (const auto& events = checked->events; events.size() == 2 && events.back().has_operation_finished()) {
+    reconcile::Preview nothing;
+    nothing.sentences.push_back(events.back().operation_finished().detail());
+    nothing.fit.text = reconcile::kNeedsNoRoom;
+    nothing.after = *checked->cluster;
+    co_return priced(call, *checked, &nothing.after, nothing);
+  }
+  ESAAS_CO_TRY(const auto steps, co_await judge_steps(call, *checked, std::move(later)));
+  co_return priced(call, *checked, steps->before.get(), reconcile::as_one(std::move(steps->previews)));
+}
+
 asio::awaitable<Result<json::object>> preview_operation(const Call& call, loop::Submission submission) {
-  const std::string name = std::get<command::SubmitOperation>(submission.command).cluster;
-  model::Request request = std::get<command::SubmitOperation>(submission.command).request;
-  const auto before = call.foundation.front.cluster(name);
-  auto previewed = co_await ask_for_preview(call, std::move(submission));
-  std::optional<reconcile::Observation> seen;
-  const bool is_told = previewed || (request.has_upgrade() && reconcile::is_of_plugins(previewed.error()));
-  if (before != nullptr && is_told && reconcile::needs_observation(*before, request)) {
-    if (auto answer = co_await look_at(call, before->name(), reconcile::Questions())) seen = std::move(*answer);
-  }
-  if (!previewed) {
-    Error refusal = std::move(previewed).error();
-    if (seen)
-      refusal = reconcile::with_other_obstacles(std::move(refusal), *before, request.upgrade().version(), *seen);
-    co_return std::unexpected(std::move(refusal));
-  }
-  // With its defaults filled in.
-  if (request.has_set_companion() || request.has_remove_companion() || request.has_delete_() ||
-      request.has_restore_kept()) {
-    request = previewed->events.front().operation_requested().request();
-  }
-  auto object = to_json(*previewed);
-  ESAAS_CO_CHECK(add_figures(call, before.get(), *previewed, request, object));
-  // A queued operation meets the cluster that those before it leave.
-  const auto met = is_queued(*previewed) ? find_cluster_to_be(call, name).value_or(before) : before;
-  auto told = reconcile::consequences(met.get(), request, seen ? &*seen : nullptr);
-  if (before != nullptr && (request.has_lifecycle() || request.has_content()))
-    told = co_await look_at_contents(call, *before, request);
-  if (before != nullptr && request.has_policies()) told = co_await look_at_policies(call, *before, request.policies());
-  bool is_single = false;
-  if (before != nullptr) {
-    const auto stores = co_await look_at_stores(call, name, request);
-    is_single = stores && reconcile::has_single_copies(*stores);
-    const auto moved =
-        reconcile::data_moved(*before, request, stores ? &*stores : nullptr, stores ? "" : stores.error().detail);
-    if (moved) {
-      tell_of_data(*before, request, *moved, told);
-      object["data"] = data_json(*moved);
-    }
-  }
-  if (before != nullptr && request.has_restore_snapshot()) {
-    const auto outlook = co_await look_at_restore(call, name, request.restore_snapshot());
-    if (outlook && !outlook->lacks.empty()) told.push_back("Check the names: " + outlook->lacks + ".");
-    if (outlook && !outlook->open.empty())
-      told.push_back("It would fail, because index " + outlook->open +
-                     " is open. Close it first: esaas cluster indices close " + name + " " + outlook->open);
-  }
-  if (before != nullptr && model::is_about_following(request)) {
-    const auto meters = call.foundation.front.status().copy_tallies;
-    const auto meter = meters != nullptr && meters->contains(name) ? meters->at(name) : nullptr;
-    for (const std::string& line : reconcile::write_block_outlook(*before, request, meter.get())) told.push_back(line);
-  }
-  if (!told.empty()) object["consequences"] = json::array(told.begin(), told.end());
-  auto fit = co_await fit_of(call, before, *previewed, request, is_single);
-  object["fit"] = std::move(fit);
-  co_return object;
+  return preview_with_later(call, std::move(submission), {});
 }
 
 json::object to_json(const loop::Preview& preview) {
@@ -196,7 +171,7 @@ asio::awaitable<Result<http::Response>> answer_preview(const Call& call, loop::S
   }
   if (!previewed.events.empty() &&
       previewed.events.front().evacuation_began().cause() == model::EVACUATION_CAUSE_REQUESTED)
-    co_await add_evacuation(call, previewed.events.front().evacuation_began().agent_id(), object);
+    ESAAS_CO_CHECK(co_await add_evacuation(call, previewed.events.front().evacuation_began().agent_id(), object));
   co_return http::json_response(object);
 }
 

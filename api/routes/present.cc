@@ -7,14 +7,15 @@
 #include "core/model/rule_names.h"
 #include "core/state/fleet_state.h"
 #include "core/state/launch_inputs.h"
-#include "reconcilers/fleet/preview/explain.h"
+#include "reconcilers/fleet/reports/conditions.h"
+#include "reconcilers/fleet/reports/hold_conditions.h"
 #include "store/views/user_names.h"
 
 namespace esaas::api {
 namespace json = boost::json;
 
-constexpr std::array<std::string_view, 5> kBookkeeping{"next_ordinals", "restart_seqs", "followers", "timers",
-                                                       "joined_state_version"};
+constexpr std::array<std::string_view, 6> kBookkeeping{"next_ordinals", "restart_seqs",         "followers",
+                                                       "timers",        "joined_state_version", "unhealthy_indices"};
 
 bool is_bookkeeping(std::string_view path) {
   return std::ranges::count(kBookkeeping, path.substr(0, path.find('.'))) > 0;
@@ -24,6 +25,14 @@ json::object present(const state::Cluster& cluster) {
   auto object = esaas::to_json(cluster);
   for (const std::string_view member : kBookkeeping) object.erase(member);
   if (cluster.has_health()) object["health"].as_object()["status"] = health_name(cluster);
+  // Clients pick "the data group" from this list.
+  for (int i = cluster.spec().node_groups_size(); i-- > 0;) {
+    const model::NodeGroup& group = cluster.spec().node_groups(i);
+    if (!group.removed() || std::ranges::count(cluster.nodes(), group.name(), &state::Node::group) > 0) continue;
+    json::array& groups = object["spec"].at("node_groups").as_array();
+    groups.erase(groups.begin() + i);
+  }
+  object["status"] = reports::status_of(cluster);
   object["endpoints"] = endpoints_of(cluster);
   return object;
 }
@@ -47,6 +56,7 @@ json::object present_briefly(const state::Cluster& cluster) {
   json::object summary{{"name", cluster.name()},
                        {"tenant", cluster.tenant()},
                        {"phase", phase_name(cluster)},
+                       {"status", reports::status_of(cluster)},
                        {"version", cluster.spec().version()},
                        {"health", health_name(cluster)}};
   std::uint32_t wanted = 0;  // companions are no nodes of Elasticsearch
@@ -99,7 +109,7 @@ json::object present(const state::Operation& operation, const state::Fleet& head
 json::object present(const state::Hold& hold, Time now) {
   auto object = esaas::to_json(hold);
   object["blocked_by"] = model::block_name(hold.rule());
-  object["brief"] = !reconcile::is_shown(hold, now);
+  object["brief"] = !reports::is_shown(hold, now);
   return object;
 }
 
@@ -138,16 +148,11 @@ json::object present(const event::Event& event) {
 
 json::object present(const store::AuditEntry& entry) {
   json::object object{{"seq", entry.seq}, {"at", to_rfc3339(from_us(entry.at_us))}, {"action", entry.action}};
-  const std::pair<const char*, const std::string*> texts[] = {{"user", &entry.user},
-                                                              {"address", &entry.address},
-                                                              {"tenant", &entry.tenant},
-                                                              {"cluster", &entry.cluster},
-                                                              {"operation_id", &entry.operation_id},
-                                                              {"method", &entry.method},
-                                                              {"url", &entry.url},
-                                                              {"reason", &entry.reason},
-                                                              {"outcome", &entry.outcome},
-                                                              {"detail", &entry.detail}};
+  const std::pair<const char*, const std::string*> texts[] = {
+      {"user", &entry.user},       {"via", &entry.via},         {"address", &entry.address},
+      {"tenant", &entry.tenant},   {"cluster", &entry.cluster}, {"operation_id", &entry.operation_id},
+      {"method", &entry.method},   {"url", &entry.url},         {"reason", &entry.reason},
+      {"outcome", &entry.outcome}, {"detail", &entry.detail}};
   for (const auto& [name, text] : texts) {
     if (!text->empty()) object[name] = *text;
   }

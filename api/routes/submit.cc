@@ -6,9 +6,12 @@
 #include <boost/json/serialize.hpp>
 
 #include "api/routes/body.h"
+#include "api/routes/etag.h"
 #include "api/routes/query.h"
 #include "core/base/hash.h"
 #include "core/base/proto_json.h"
+#include "core/events/event.pb.h"
+#include "store/log/event_log.h"
 
 namespace esaas::api {
 namespace {
@@ -90,6 +93,8 @@ loop::Submission make_submission(const Call& call, command::Command command, con
   submission.caller.method = call.request().method;
   submission.caller.url = call.request().target;
   submission.caller.emergency = emergency_of(call.request());
+  if (const auto resource = options.if_match ? resource_of(call) : std::nullopt)
+    submission.caller.precondition = {*resource, *options.if_match};
   submission.idempotency_key = options.idempotency_key;
   if (!options.idempotency_key.empty()) {
     const std::string& body = call.request().body;
@@ -118,6 +123,23 @@ asio::awaitable<Result<loop::Accepted>> submit(const Call& call, loop::Submissio
   ESAAS_CO_TRY(auto answers, co_await submit_all(call, std::move(one)));
   if (answers.size() != 1) co_return fail(ErrorCode::kInternal, "the controller gave no answer");
   co_return std::move(answers.front());
+}
+
+asio::awaitable<Result<json::array>> list_operations_of(const Call& call, loop::Accepted accepted) {
+  // Each request sets the revision, so all are between the first event and that.
+  std::function<Result<json::array>()> read = [&log = call.foundation.log, accepted]() -> Result<json::array> {
+    json::array ids;
+    ESAAS_TRY(const auto cursor, log.read(accepted.seq));
+    for (std::uint64_t seq = accepted.seq; seq <= accepted.revision; ++seq) {
+      ESAAS_TRY(const event::Event* event, cursor->next());
+      if (event != nullptr && event->has_operation_requested()) ids.emplace_back(event->operation_requested().id());
+    }
+    return ids;
+  };
+  auto ids = co_await call.foundation.reads.run<json::array>(call.exchange, std::move(read));
+  if (ids) co_return ids;
+  co_return fail(ErrorCode::kDeadlineExceeded, "the change was made, but its operations could not be listed", "",
+                 "answer_timeout");
 }
 
 void append_accepted(const loop::Accepted& accepted, std::string_view cluster, std::string& out) {
@@ -152,6 +174,7 @@ asio::awaitable<Result<http::Response>> submit_operation(const Call& call, Chang
   operation.method = request.method;
   operation.url = request.target;
   operation.if_match = options.if_match;
+  operation.may_change_nothing = request.verb == http::Verb::kPut;
   if (options.rehearsal != model::REHEARSAL_UNSPECIFIED) operation.request.set_rehearsal(options.rehearsal);
   auto submission = make_submission(call, std::move(operation), options);
   if (options.dry_run) {

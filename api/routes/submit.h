@@ -41,6 +41,9 @@ boost::asio::awaitable<Result<loop::Accepted>> submit(const Call& call, loop::Su
 boost::asio::awaitable<Result<std::vector<Result<loop::Accepted>>>> submit_all(
     const Call& call, std::vector<loop::Submission> submissions);
 
+/// The ids of all operations that an accepted command has requested.
+boost::asio::awaitable<Result<boost::json::array>> list_operations_of(const Call& call, loop::Accepted accepted);
+
 /// An operation on `cluster`: 202 with its id, Location and ETag; or for a dry run 200 with the preview, what it
 /// comes to in plain sentences, and how much data moves.
 boost::asio::awaitable<Result<http::Response>> submit_operation(const Call& call, ChangeOptions options,

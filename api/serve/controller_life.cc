@@ -16,7 +16,6 @@
 #include "api/serve/task_user.h"
 #include "core/events/event.pb.h"
 #include "core/model/ids.h"
-#include "reconcilers/runtime/jobs/drill_keeper.h"
 #include "reconcilers/runtime/logging/log.h"
 #include "reconcilers/runtime/monitor/fleet_monitor.h"
 #include "store/backup/backup_room.h"
@@ -39,7 +38,6 @@ ControllerLife::~ControllerLife() {
   if (http_) http_->stop();
   monitor_.reset();
   sinks_.reset();
-  drills_ = {};
   budgets_.reset();
   backups_.reset();
   if (host_) host_->stop();
@@ -225,7 +223,6 @@ Result<void> ControllerLife::serve_http(loop::ControllerHost& controller) {
                            .secret_files = &secret_files_});
   ESAAS_CHECK(http_->start());
   budgets_.emplace(controller, *stores_->log, config_.budget_check, now);
-  drills_ = jobs::start_drills(controller, *stores_->log, now);
   return {};
 }
 

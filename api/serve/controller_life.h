@@ -89,7 +89,6 @@ class ControllerLife {
   std::optional<loop::ControllerHost> host_;
   std::optional<jobs::BackupKeeper> backups_;
   std::optional<jobs::BudgetWatch> budgets_;
-  std::jthread drills_;
   std::optional<sinks::Runner> sinks_;
   std::unique_ptr<monitor::Monitor> monitor_;
   std::optional<HttpSide> http_;

@@ -30,7 +30,8 @@ Result<double> time_preview(const Api& api, std::size_t clusters) {
   std::array<double, 3> seconds{};
   for (double& taken : seconds) {
     const auto begin = Steady::now();
-    ESAAS_TRY(const std::string text, post(api, "/v1/campaigns?dry_run=true", R"({"request":{"restart":{}}})"));
+    ESAAS_TRY(const std::string text,
+              post(api, "/v1/campaigns?dry_run=true", R"({"selector":{"all":true},"request":{"restart":{}}})"));
     taken = seconds_between(begin);
     ESAAS_TRY(const auto preview, parse_json(text));
     if (std::cmp_less(number_at(preview, {"changed"}), clusters))

@@ -235,6 +235,9 @@ class Reader {
   }
 
   static Result<void> text(const json::value& value, Message& message, const FieldDescriptor& field, const Path& path) {
+    // A body is the engine's JSON. It is stored as text, and people write it as an object.
+    if (value.is_object() && field.name() == "body")
+      return text(json::value(json::serialize(value)), message, field, path);
     if (!value.is_string()) return wrong_type(path, "a string", value);
     if (field.type() == FieldDescriptor::TYPE_BYTES) return refuse(path, "cannot be set", "read_only");
     const json::string& given = value.get_string();

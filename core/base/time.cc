@@ -114,11 +114,12 @@ std::string to_text(Duration duration) {
   if (seconds < 60) {
     return std::to_string(seconds) + "." + std::to_string(us / 100'000 % 10) + "s";
   }
-  if (seconds < 3600) return std::to_string(seconds / 60) + "m" + std::to_string(seconds % 60) + "s";
-  if (seconds < 86400) {
-    return std::to_string(seconds / 3600) + "h" + std::to_string(seconds / 60 % 60) + "m";
-  }
-  return std::to_string(seconds / 86400) + "d" + std::to_string(seconds / 3600 % 24) + "h";
+  const auto in_units = [](auto large, const char* unit, auto rest, const char* small_unit) {
+    return std::to_string(large) + unit + (rest == 0 ? "" : std::to_string(rest) + small_unit);
+  };
+  if (seconds < 3600) return in_units(seconds / 60, "m", seconds % 60, "s");
+  if (seconds < 86400) return in_units(seconds / 3600, "h", seconds / 60 % 60, "m");
+  return in_units(seconds / 86400, "d", seconds / 3600 % 24, "h");
 }
 
 }  // namespace esaas

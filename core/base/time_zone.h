@@ -1,5 +1,6 @@
 #pragma once
-// TimeZone: the clock that people of a place live by, from the IANA database that ICU brings. Immutable; thread-safe.
+// TimeZone: the clock that people of a place live by, from the system's IANA database (tzdata), which is read once for
+// each zone. A zone that it lacks comes from ICU's older copy. Immutable; thread-safe.
 
 #include <memory>
 #include <optional>
@@ -13,8 +14,11 @@ namespace esaas {
 
 class TimeZone {
  public:
-  /// By a name of that database, such as Asia/Shanghai or UTC, whatever its case. kInvalidArgument: there is none.
+  /// By a name of that database, such as Asia/Shanghai or UTC. kInvalidArgument: there is none.
   static Result<TimeZone> find(std::string_view name);
+
+  /// The same zone by ICU's copy, which updates of tzdata do not change.
+  [[nodiscard]] TimeZone with_built_in_rules() const;
 
   /// As the database writes it.
   [[nodiscard]] const std::string& name() const { return name_; }

@@ -40,8 +40,9 @@ std::string Calendar::zone_of(Month month) const {
 }
 
 std::optional<TimeZone> zone_of(const model::BillingTerms& terms) {
-  auto zone = TimeZone::find(terms.time_zone());
-  return zone ? std::optional(std::move(*zone)) : std::nullopt;
+  const auto zone = TimeZone::find(terms.time_zone());
+  // Newer rules could move the end of a month that is already invoiced.
+  return zone ? std::optional(zone->with_built_in_rules()) : std::nullopt;
 }
 
 Calendar calendar_of(const model::BillingTerms& terms) {

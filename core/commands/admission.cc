@@ -2,9 +2,9 @@
 
 #include <algorithm>
 #include <array>
+#include <tuple>
 
-#include "core/commands/begin.h"
-#include "core/commands/companions.h"
+#include "core/definition/outcome.h"
 #include "core/state/companions.h"
 #include "core/state/platforms.h"
 
@@ -50,44 +50,11 @@ Amounts wanted_by(const state::Cluster& cluster, const model::NodeGroup& group) 
   return most_of(held, steady + largest_outdated);
 }
 
-/// The group as the request would have it. Nothing is checked: what does not apply changes nothing.
-void change(model::NodeGroup& group, const model::Request& request) {
-  if (request.has_scale() && request.scale().group() == group.name()) group.set_count(request.scale().count());
-  if (request.has_resize() && request.resize().group() == group.name()) {
-    *group.mutable_resources() = with(group.resources(), request.resize().resources());
-    if (request.resize().count() != 0) group.set_count(request.resize().count());
-  }
-  if (request.has_proxies() && state::is_proxy(group)) group = proxy_group(&group, request.proxies());
-  if (request.has_install_kibana() && state::is_kibana(group)) group = kibana_group(&group, request.install_kibana());
-  if (group.has_companion() && request.set_companion().name() == group.name()) {
-    group = companion_group(&group, request.set_companion());
-  }
-}
-
-/// The cluster as it would be told to be.
-state::Cluster changed_by(state::Cluster cluster, const model::Request& request) {
-  if (request.has_undelete()) cluster.clear_deleted();
-  if (!request.move().platform().empty()) {
-    model::set_platform(*cluster.mutable_spec(), request.move().platform());
-    cluster.set_keeps_former_proxies(!request.move().release_proxies());
-  }
-  bool has_proxies = false;
-  bool has_kibana = false;
-  for (model::NodeGroup& group : *cluster.mutable_spec()->mutable_node_groups()) {
-    has_proxies = has_proxies || state::is_proxy(group);
-    has_kibana = has_kibana || state::is_kibana(group);
-    change(group, request);
-  }
-  if (request.has_proxies() && !has_proxies) {
-    *cluster.mutable_spec()->add_node_groups() = proxy_group(nullptr, request.proxies());
-  }
-  if (request.has_install_kibana() && !has_kibana) {
-    *cluster.mutable_spec()->add_node_groups() = kibana_group(nullptr, request.install_kibana());
-  }
-  if (request.has_set_companion() && state::find_group(cluster.spec(), request.set_companion().name()) == nullptr) {
-    *cluster.mutable_spec()->add_node_groups() = companion_group(nullptr, request.set_companion());
-  }
-  return cluster;
+/// A request that does not apply to the cluster now changes nothing. It is admitted again when its turn comes.
+Amounts wanted_after(state::Cluster cluster, model::Request request) {
+  request.clear_rehearsal();
+  std::ignore = definition::imagine_success(cluster, request);
+  return command::wanted_by(cluster);
 }
 
 /// A tenant's total once one cluster wants `after` instead of `before`. A resource that does not grow counts as 0: to
@@ -185,7 +152,7 @@ Result<void> admit(const state::FleetState& state, const state::Cluster* cluster
       wanted = wanted + to_amounts(group.resources(), group.count());
     }
   } else if (!request.has_resume()) {
-    wanted = grown_total(wanted, wanted_by(*cluster), wanted_by(changed_by(*cluster, request)));
+    wanted = grown_total(wanted, wanted_by(*cluster), wanted_after(*cluster, request));
   }
   return check_limit(*tenant, wanted);
 }

@@ -1,7 +1,6 @@
 #include "core/commands/attribution.h"
 
 #include "core/base/text.h"
-#include "core/commands/drills.h"
 #include "core/events/event.pb.h"
 
 namespace esaas::command {
@@ -13,7 +12,8 @@ constexpr std::size_t kUrlBytesMax = 2'000;
 
 void attribute(event::Event& event, const Context& context) {
   event::Actor& actor = *event.mutable_actor();
-  actor.set_kind(context.caller.actor() == kDrillActor ? event::ACTOR_KIND_CONTROLLER : event::ACTOR_KIND_USER);
+  actor.set_kind(context.caller.via.empty() ? event::ACTOR_KIND_USER : event::ACTOR_KIND_CONTROLLER);
+  if (!context.caller.via.empty()) actor.set_via(context.caller.via);
   actor.set_name(context.caller.actor());
   if (!context.caller.person.empty() && !context.caller.token_id.empty()) actor.set_token_id(context.caller.token_id);
   actor.set_address(context.caller.address);

@@ -45,9 +45,14 @@ Result<void> must_run(const state::Cluster& cluster) {
 }
 
 Result<const model::NodeGroup*> group_of(const state::Cluster& cluster, const std::string& name) {
-  if (const auto* group = state::find_group(cluster.spec(), name)) return group;
+  if (const auto* group = state::find_group(cluster.spec(), name)) {
+    if (!group->removed()) return group;
+    return refuse("group", name + " is removed, or its removal is queued: cancel or undo that first", "known_group");
+  }
   std::string known;
-  for (const auto& group : cluster.spec().node_groups()) known += (known.empty() ? "" : ", ") + group.name();
+  for (const auto& group : cluster.spec().node_groups()) {
+    if (!group.removed()) known += (known.empty() ? "" : ", ") + group.name();
+  }
   return refuse("group", "cluster " + cluster.name() + " has " + known + ", not " + name, "known_group");
 }
 

@@ -6,12 +6,16 @@
 #include "core/commands/checks.h"
 #include "core/commands/cluster_security.h"
 #include "core/commands/companions.h"
+#include "core/commands/groups.h"
+#include "core/commands/placement.h"
 #include "core/commands/validate.h"
+#include "core/commands/validate_group.h"
 #include "core/commands/validate_settings.h"
 #include "core/events/event.pb.h"
 #include "core/gate/warrants.h"
 #include "core/model/task_state.h"
 #include "core/model/upgrade_path.h"
+#include "core/state/removals.h"
 
 namespace esaas::command {
 namespace {
@@ -78,6 +82,8 @@ bool is_same_plugin(const model::Plugin& left, const model::Plugin& right) {
 
 Result<Events> begin(const state::Cluster& cluster, const std::string& id, const model::ScaleNodeGroup& request) {
   ESAAS_CHECK(must_run(cluster));
+  if (request.has_add()) return begin_addition(cluster, id, request);
+  if (request.remove()) return begin_removal(cluster, id, request);
   ESAAS_TRY(const model::NodeGroup* group, group_of(cluster, request.group()));
   if (group->has_companion()) {
     ESAAS_CHECK(installed_companion(cluster, request.group()));
@@ -94,22 +100,26 @@ Result<Events> begin(const state::Cluster& cluster, const std::string& id, const
   return Events{started(id), scaled(request.group(), group->count(), request.count())};
 }
 
-/// Larger nodes and more of them are one change, so that no node is made twice.
+/// Size, placement and count are one change, so that no node is made twice.
 Result<Events> begin(const state::Cluster& cluster, const std::string& id, const model::ResizeNodeGroup& request) {
   ESAAS_CHECK(must_run(cluster));
   ESAAS_TRY(const model::NodeGroup* group, elasticsearch_group_of(cluster, request.group()));
   const model::Resources after = with(group->resources(), request.resources());
   const std::uint32_t count = request.count() == 0 ? group->count() : request.count();
-  if (same(after, group->resources()) && count == group->count()) {
-    return refuse("resources", "group " + group->name() + " already has these values", "changes_something");
-  }
   Events events{started(id)};
+  if (request.has_placement()) {
+    model::NodeGroup placed = *group;
+    placed.set_disk_type(request.placement().disk_type());
+    ESAAS_CHECK(validate_place(placed, "placement"));
+    change_placement(cluster, *group, request.placement(), events);
+  }
   if (!same(after, group->resources())) events.push_back(resized(request.group(), group->resources(), after));
   if (count != group->count()) {
     ESAAS_CHECK(check_count(cluster, request.group(), count));
     events.push_back(scaled(request.group(), group->count(), count));
   }
-  return events;
+  if (events.size() > 1) return events;
+  return refuse("resources", "group " + group->name() + " already has these values", "changes_something");
 }
 
 /// Companions go on unless they are named: a restart of the proxies cuts connections for nothing.
@@ -137,7 +147,7 @@ Result<Events> begin(const state::Cluster& cluster, const std::string& id, const
     payload.set_node(node->name());
   } else if (request.group().empty()) {
     for (const model::NodeGroup& group : cluster.spec().node_groups()) {
-      if (!state::is_companion(group)) payload.add_groups(group.name());
+      if (!state::is_companion(group) && state::is_in_use(cluster, group)) payload.add_groups(group.name());
     }
   } else {
     ESAAS_TRY(const model::NodeGroup* group, group_of(cluster, request.group()));

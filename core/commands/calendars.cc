@@ -61,6 +61,8 @@ Result<Events> decide(const state::FleetState& state, const SetWindows& command,
   if (!command.windows.items().empty()) {
     ESAAS_TRY(*payload.mutable_after(), model::settle_windows(command.windows));
   }
+  if (!command.owner.cluster.empty() && payload.before().SerializeAsString() != payload.after().SerializeAsString())
+    payload.set_is_revision(true);
   return Events{std::move(owned.event)};
 }
 

@@ -112,6 +112,7 @@ Result<void> canaries_first(std::vector<Item>& items, const model::Waves& waves,
 }
 
 std::pair<google::protobuf::Message*, const FieldDescriptor*> confirm_of(model::Request& request) {
+  if (request.has_scale() && !request.scale().remove()) return {};
   const FieldDescriptor* kind = model::Request::descriptor()->FindFieldByNumber(request.kind_case());
   const FieldDescriptor* field = kind == nullptr ? nullptr : kind->message_type()->FindFieldByName("confirm");
   return {field == nullptr ? nullptr : model::Request::GetReflection()->MutableMessage(&request, kind), field};

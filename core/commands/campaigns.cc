@@ -79,14 +79,17 @@ Result<event::Event> skip(const state::FleetState& state, const model::Campaign&
   };
   const auto step = std::ranges::find_if(campaign.steps(), is_named, &model::CampaignStep::target);
   const auto waiting = std::ranges::find_if(campaign.waiting(), is_named);
-  if (command.target.empty() || (step == campaign.steps().end() && waiting == campaign.waiting().end()))
+  const bool is_changed = std::ranges::count(campaign.changed(), command.target, &model::Vitals::cluster) > 0;
+  if (command.target.empty() || (step == campaign.steps().end() && waiting == campaign.waiting().end() && !is_changed))
     return refuse("target", command.target + " is not among those that " + campaign.id() + " has yet to finish",
                   "open_target");
-  const std::string& name = (step != campaign.steps().end() ? step->target() : *waiting).name();
+  const std::string& name =
+      is_changed ? command.target : (step != campaign.steps().end() ? step->target() : *waiting).name();
   event::Event event = event_of(campaign, cluster_of(state, campaign, name));
   event::CampaignStepChanged& payload = *event.mutable_campaign_step_changed();
   payload.set_target(name);
-  payload.set_status(model::STEP_STATUS_SKIPPED);
+  // One that was changed is only watched no longer.
+  payload.set_status(is_changed ? model::STEP_STATUS_SUCCEEDED : model::STEP_STATUS_SKIPPED);
   payload.set_why(command.reason);
   return event;
 }
@@ -209,8 +212,11 @@ std::vector<SubmitOperation> operations_of(const model::Campaign& campaign, cons
 }
 
 Caller caller_of(const model::Campaign& campaign) {
-  // No account can have this name.
-  return {.token_id = "(" + campaign.id() + ")", .tenant = campaign.tenant(), .role = campaign.role(), .address = {}};
+  return {.token_id = campaign.requested_by(),
+          .tenant = campaign.tenant(),
+          .role = campaign.role(),
+          .address = {},
+          .via = campaign.id()};
 }
 
 }  // namespace esaas::command

@@ -9,8 +9,10 @@
 #include "core/commands/companions.h"
 #include "core/commands/contents.h"
 #include "core/commands/corrections.h"
+#include "core/commands/groups.h"
 #include "core/commands/keystore.h"
 #include "core/commands/operation_holds.h"
+#include "core/commands/placement.h"
 #include "core/commands/platforms.h"
 #include "core/commands/second_chance.h"
 #include "core/events/event.pb.h"
@@ -185,7 +187,15 @@ bool are_same_items(const Items& left, const Items& right) {
   return std::ranges::equal(left, right, is_equal);
 }
 
-void group_back(const model::NodeGroup& now, const model::NodeGroup* before, Events& events) {
+void group_back(const state::Cluster& cluster, const model::NodeGroup& now, const model::NodeGroup* before,
+                Events& events) {
+  if (!state::is_companion(now)) {
+    if (before == nullptr || before->removed()) {
+      if (!now.removed()) events.push_back(group_removed(now));
+      return;
+    }
+    change_placement(cluster, now, placement_of(*before), events);
+  }
   // A companion that was added stays as a group of no nodes.
   const std::uint32_t count = before == nullptr ? 0 : before->count();
   if (before != nullptr && !same(now.resources(), before->resources())) {
@@ -194,7 +204,7 @@ void group_back(const model::NodeGroup& now, const model::NodeGroup* before, Eve
   if (before != nullptr && now.has_companion() && !state::is_same_definition(now, *before)) {
     events.push_back(redefined(now, *before));
   }
-  if (now.count() != count) events.push_back(scaled(now.name(), now.count(), count));
+  if (now.count() != count || now.removed()) events.push_back(scaled(now.name(), now.count(), count));
   if (before == nullptr || are_same_items(now.settings(), before->settings())) return;
   event::NodeGroupConfigured& payload = *events.emplace_back().mutable_node_group_configured();
   payload.set_group(now.name());
@@ -208,7 +218,7 @@ Events specification_back(const state::Cluster& cluster, const model::ClusterSpe
   const model::ClusterSpec& now = cluster.spec();
   Events events;
   for (const model::NodeGroup& group : now.node_groups()) {
-    group_back(group, state::find_group(before, group.name()), events);
+    group_back(cluster, group, state::find_group(before, group.name()), events);
   }
   if (!are_same_items(now.plugins(), before.plugins())) {
     event::PluginsChanged& payload = *events.emplace_back().mutable_plugins_changed();
@@ -250,9 +260,13 @@ Events suspension_back(const model::Request& request) {
 std::string told(const event::Event& event) {
   switch (event.payload_case()) {
     case event::Event::kNodeGroupScaled:
+      if (event.node_group_scaled().removed())
+        return "Group " + event.node_group_scaled().group() + " is removed again.";
       return "The " + model::count_of(event.node_group_scaled().group()) + " is " +
              std::to_string(event.node_group_scaled().count_after()) + " again.";
     case event::Event::kNodeGroupResized:
+      if (event.node_group_resized().has_placement())
+        return "The " + model::placement_of_group(event.node_group_resized().group()) + " is as it was before.";
       return "The " + model::size_of(event.node_group_resized().group()) + " is as it was before.";
     case event::Event::kNodeGroupConfigured:
       return "The settings of group " + event.node_group_configured().group() + " are as they were before.";
@@ -283,6 +297,7 @@ std::uint32_t members_of(const state::Cluster& cluster, const model::NodeGroup& 
 std::string what_remains(const state::Cluster& cluster) {
   if (cluster.phase() != state::CLUSTER_PHASE_RUNNING) return {};
   std::vector<std::string> leaving;
+  std::vector<std::string> moved;
   std::vector<std::string> resized;
   std::vector<std::string> restarting;
   std::uint32_t surplus = 0;
@@ -295,6 +310,8 @@ std::string what_remains(const state::Cluster& cluster) {
       if (node.removing()) {
         if (members + staying.size() < group.count() && std::ranges::count(staying, &node) == 0)
           leaving.push_back(node.name());
+      } else if (node.place().has_outdated()) {
+        moved.push_back(node.name());
       } else if (!same(node.resources(), group.resources())) {
         resized.push_back(node.name());
       } else if (!state::runs_as_wanted(cluster, node)) {
@@ -304,6 +321,7 @@ std::string what_remains(const state::Cluster& cluster) {
   }
   std::string told = surplus == 0 ? "" : " Nodes to be removed again: " + std::to_string(surplus) + ".";
   if (!leaving.empty()) told += " Already leaving, to be replaced by new nodes: " + joined(leaving) + ".";
+  if (!moved.empty()) told += " Leaving, because they do not fit it: " + joined(moved) + ".";
   if (!resized.empty()) told += " Reverted to the previous size: " + joined(resized) + ".";
   if (!restarting.empty()) told += " Restarted once more: " + joined(restarting) + ".";
   return told;

@@ -15,8 +15,6 @@ namespace {
 
 constexpr std::uint64_t kTopicsMax = 16;
 constexpr std::size_t kKafkaNameLengthMax = 249;
-/// A removed companion stays as a group of no nodes, so that names of nodes are never used twice.
-constexpr int kGroupNamesMax = 64;
 
 Result<void> validate_kafka_input(const model::KafkaInput& kafka) {
   ESAAS_CHECK(in_range(static_cast<std::uint64_t>(kafka.topics_size()), 1, kTopicsMax, "kafka.topics"));
@@ -83,8 +81,9 @@ event::Event redefined(const model::NodeGroup& before, const model::NodeGroup& a
 
 Result<void> check_room_for_group(const state::Cluster& cluster) {
   const auto& groups = cluster.spec().node_groups();
-  const auto removed = std::ranges::count_if(
-      groups, [](const model::NodeGroup& group) { return group.has_companion() && group.count() == 0; });
+  const auto removed = std::ranges::count_if(groups, [](const model::NodeGroup& group) {
+    return group.removed() || (group.has_companion() && group.count() == 0);
+  });
   if (groups.size() - removed < kNodeGroupsMax) return {};
   return fail(ErrorCode::kConflict, fmt::format("cluster {} has {} groups", cluster.name(), kNodeGroupsMax), "",
               "node_groups_max");

@@ -16,6 +16,8 @@ model::NodeGroup companion_group(const model::NodeGroup* before, const model::Se
 /// The request that makes the group.
 model::SetCompanion companion_request(const model::NodeGroup& group);
 event::Event redefined(const model::NodeGroup& before, const model::NodeGroup& after);
+/// Removed groups stay in the specification, so their number needs a bound too.
+inline constexpr int kGroupNamesMax = 64;
 /// Whether the cluster can have one more group.
 Result<void> check_room_for_group(const state::Cluster& cluster);
 

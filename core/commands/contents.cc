@@ -12,6 +12,7 @@
 #include "core/commands/checks.h"
 #include "core/commands/decide_operation.h"
 #include "core/commands/validate.h"
+#include "core/definition/outcome.h"
 #include "core/events/event.pb.h"
 #include "core/model/capabilities.h"
 #include "core/model/content.h"
@@ -56,7 +57,7 @@ Result<void> validate_rule(const model::LifecycleRule& rule, const std::string& 
 }
 
 Result<void> check_tier(const state::Cluster& cluster, std::string_view tier, const std::string& field) {
-  const auto is_it = [&](const model::NodeGroup& group) { return state::tier_of(group) == tier; };
+  const auto is_it = [&](const model::NodeGroup& group) { return state::tier_of(group) == tier && !group.removed(); };
   if (std::ranges::any_of(cluster.spec().node_groups(), is_it)) return {};
   return refuse(field, fmt::format("cluster {} has no group with the role {}", cluster.name(), tier), "has_tier");
 }
@@ -133,15 +134,21 @@ event::Event lifecycle_changed(const state::Cluster& cluster, const LifecycleRul
   return event;
 }
 
+Result<void> check_tiers_of_rules(const state::FleetState& state, const state::Cluster& cluster,
+                                  const LifecycleRules& rules) {
+  if (rules.empty()) return {};
+  const state::Cluster to_be = definition::cluster_to_be(state, cluster);
+  for (int i = 0; i < rules.size(); ++i) {
+    if (rules[i].has_warm_after_s()) ESAAS_CHECK(check_tier(to_be, "warm", fmt::format("rules[{}].warm_after_s", i)));
+    if (rules[i].has_cold_after_s()) ESAAS_CHECK(check_tier(to_be, "cold", fmt::format("rules[{}].cold_after_s", i)));
+  }
+  return {};
+}
+
 Result<Events> begin(const state::Cluster& cluster, const std::string& id, const model::SetLifecycle& request) {
   event::Event event = lifecycle_changed(cluster, request.rules());
   if (event.lifecycle_changed().after().SerializeAsString() == cluster.spec().lifecycle().SerializeAsString())
     return refuse("rules", "cluster " + cluster.name() + " already has these values", "changes_something");
-  for (int i = 0; i < request.rules_size(); ++i) {
-    const model::LifecycleRule& rule = request.rules(i);
-    if (rule.has_warm_after_s()) ESAAS_CHECK(check_tier(cluster, "warm", fmt::format("rules[{}].warm_after_s", i)));
-    if (rule.has_cold_after_s()) ESAAS_CHECK(check_tier(cluster, "cold", fmt::format("rules[{}].cold_after_s", i)));
-  }
   // Any change counts: without one rule, its indices fall to the next.
   if (std::ranges::any_of(request.rules(), state::deletes))
     ESAAS_CHECK(validate_confirm(request.confirm(), cluster.name(), "these rules delete indices"));

@@ -15,6 +15,9 @@ using LifecycleRules = google::protobuf::RepeatedPtrField<model::LifecycleRule>;
 
 Result<void> validate_rules(const LifecycleRules& rules, const std::string& field);
 Result<void> validate(const model::SetLifecycle& request);
+/// A tier that a queued operation adds counts: no index moves before it has nodes.
+Result<void> check_tiers_of_rules(const state::FleetState& state, const state::Cluster& cluster,
+                                  const LifecycleRules& rules);
 Result<Events> begin(const state::Cluster& cluster, const std::string& id, const model::SetLifecycle& request);
 event::Event lifecycle_changed(const state::Cluster& cluster, const LifecycleRules& after);
 

@@ -117,6 +117,7 @@ std::string what_stays(const state::Cluster& cluster, const state::Operation& ac
   } else if (asked.has_restart()) {
     stays.emplace_back("the requested restart of every node");
   }
+  if (asked.scale().has_add() && !changes.empty() && !request.scale().remove()) stays.emplace_back("the added group");
   if (asked.has_create()) stays.emplace_back("the cluster as requested");
   return stays.empty() ? "None of its other changes remain." : "These changes still apply: " + joined(stays) + ".";
 }
@@ -136,7 +137,20 @@ bool asks_for_less(const model::NodeGroup& group, const model::Request& request)
   if (request.has_proxies() && state::is_proxy(group))
     return request.proxies().count() < group.count() || is_smaller(request.proxies().resources());
   return request.has_resize() && request.resize().group() == group.name() &&
-         (is_less(request.resize().count(), group.count()) || is_smaller(request.resize().resources()));
+         (request.resize().has_placement() || is_less(request.resize().count(), group.count()) ||
+          is_smaller(request.resize().resources()));
+}
+
+/// A removed group cannot be scaled up again, so the room for its shards has to come from another one.
+bool takes_stranded_shards(const state::Cluster& cluster, const model::Request& request) {
+  const model::NodeGroup* group =
+      state::find_group(cluster.spec(), request.has_scale() ? request.scale().group() : request.resize().group());
+  const bool grows = group != nullptr && state::holds_data(*group) &&
+                     std::max(request.scale().count(), request.resize().count()) > group->count();
+  return (grows || state::holds_data(request.scale().add())) &&
+         std::ranges::any_of(cluster.holds(), [](const state::Hold& hold) {
+           return hold.rule() == rule::kTooFewNodesForReplicas || hold.rule() == rule::kTooLittleDiskForShards;
+         });
 }
 
 }  // namespace
@@ -144,6 +158,8 @@ bool asks_for_less(const model::NodeGroup& group, const model::Request& request)
 std::string why_makes_room(const state::Cluster& cluster, const state::Operation& active, const model::Request& request,
                            Time now) {
   if (active.paused() || active.request().has_delete_() || model::runs_alongside(request)) return {};
+  if (active.request().scale().remove() && takes_stranded_shards(cluster, request))
+    return "because the shards need more nodes";
   for (const Node& node : cluster.nodes()) {
     if (now < state::timer_since(cluster, event::Timer::OFFER, node.name()).value_or(now) + kOffersComeWithin) continue;
     const model::NodeGroup* group = state::find_group(cluster.spec(), node.group());

@@ -186,6 +186,8 @@ Result<Events> decide(const state::FleetState& state, const NotePlanDifference& 
 
 Result<Events> decide(const state::FleetState& state, const Command& command, const Context& context) {
   auto events = std::visit([&](const auto& one) { return decide(state, one, context); }, command);
+  // Checked last, or a 412 would reveal another tenant's values.
+  if (events && context.caller.precondition) ESAAS_CHECK(check_precondition(state, *context.caller.precondition));
   if (events) pause_revoked_campaigns(state, *events);
   return events;
 }

@@ -14,6 +14,7 @@
 
 #include "core/base/result.h"
 #include "core/base/time.h"
+#include "core/commands/resource.h"
 #include "core/events/fwd.h"
 #include "core/model/billing.pb.h"
 #include "core/model/campaign.pb.h"
@@ -42,6 +43,8 @@ struct Caller {
   std::uint64_t session = 0;   ///< 0 with a token
   bool is_searcher = false;    ///< a person who has that role in the tenant too
   std::string emergency = {};  ///< why the request overrides freezes; empty: it does not
+  std::string via = {};        ///< "campaign-7" or "drill": the controller asks in the caller's name
+  std::optional<Precondition> precondition = {};
 
   /// The name under which the log records the caller's actions.
   [[nodiscard]] const std::string& actor() const { return person.empty() ? token_id : person; }
@@ -58,6 +61,7 @@ struct SubmitOperation {
   std::optional<std::uint64_t> if_match;  ///< the revision that the caller saw
   std::uint64_t cause_seq = 0;            ///< of the scaling decision or the step that it carries out
   std::string campaign = {};              ///< that it is a step of
+  bool may_change_nothing = false;        ///< it succeeds at once if the cluster already has its values
 };
 
 /// `kOverride` puts one rule out of force for the operation; `kForce` every rule that holds its cluster now.

@@ -9,6 +9,7 @@
 #include "core/commands/checks.h"
 #include "core/commands/cluster_security.h"
 #include "core/commands/companion_catalogue.h"
+#include "core/commands/contents.h"
 #include "core/commands/copies.h"
 #include "core/commands/engines.h"
 #include "core/commands/fulfil.h"
@@ -100,7 +101,7 @@ Result<void> check_existing(const state::Cluster& cluster, const SubmitOperation
     return fail(ErrorCode::kInvalidArgument, "confirm: repeat the cluster's name to delete it with all its data",
                 "confirm", "confirm_names_the_cluster");
   }
-  if (const model::ScaleNodeGroup& scale = command.request.scale(); command.request.has_scale())
+  if (const model::ScaleNodeGroup& scale = command.request.scale(); command.request.has_scale() && !scale.remove())
     ESAAS_CHECK(validate_count(state::find_group(cluster.spec(), scale.group()), scale.count()));
   if (command.request.has_proxies()) {
     ESAAS_CHECK(check_secrets(command.request.proxies().access(), cluster.name(), "access"));
@@ -156,6 +157,12 @@ Result<void> add_freeze_override(const state::FleetState& state, const state::Cl
   return {};
 }
 
+bool changes_nothing(const state::FleetState& state, const state::Cluster& cluster, const model::Request& request) {
+  if (must_wait(state, cluster, request)) return false;
+  const Result<Events> begun = begin_operation(state, &cluster, "", request);
+  return !begun && begun.error().rule == "changes_something";
+}
+
 Result<Events> decide_settled(const state::FleetState& state, const SubmitOperation& command, const Context& context) {
   ESAAS_CHECK(validate_request(command.request, context));
   ESAAS_CHECK(check_reason(command.reason));
@@ -171,6 +178,7 @@ Result<Events> decide_settled(const state::FleetState& state, const SubmitOperat
     ESAAS_CHECK(check_following(state, *cluster, command.request));
     ESAAS_CHECK(check_remote(*cluster, command.request, context));
     ESAAS_CHECK(check_security(*cluster, command.request));
+    ESAAS_CHECK(check_tiers_of_rules(state, *cluster, command.request.lifecycle().rules()));
     ESAAS_CHECK(check_kibana(state, *cluster, command.request, context));
     ESAAS_CHECK(check_companion_engines(state, *cluster, command.request, context));
     ESAAS_CHECK(check_repository(state, *cluster, command.request, context));
@@ -185,6 +193,11 @@ Result<Events> decide_settled(const state::FleetState& state, const SubmitOperat
   events.push_back(requested(command, id));
   if (is_fulfilled_at_once(command.request)) {
     ESAAS_TRY(*events.front().mutable_operation_requested()->mutable_fulfilment(), fulfil(*cluster, command.request));
+    attribute(events, id, cluster->tenant(), cluster->name(), context);
+    return events;
+  }
+  if (cluster != nullptr && command.may_change_nothing && changes_nothing(state, *cluster, command.request)) {
+    events.push_back(finished(id, model::OPERATION_STATUS_SUCCEEDED, "The cluster already has these values."));
     attribute(events, id, cluster->tenant(), cluster->name(), context);
     return events;
   }

@@ -21,8 +21,8 @@ namespace {
 /// Other commands wait while the steps are decided.
 constexpr std::size_t kStepsMax = 256;
 
-/// A copy of what a decision about the cluster reads.
-state::FleetState surroundings_of(const state::FleetState& state, const std::string& name, const std::string& tenant) {
+/// A copy of what a decision about the cluster reads, except for the other clusters that count towards its quota.
+state::FleetState surroundings_of(const state::FleetState& state, const std::string& name) {
   state::FleetState part;
   part.head = state.head;
   const auto add = [&](const state::Cluster* cluster) {
@@ -39,9 +39,6 @@ state::FleetState surroundings_of(const state::FleetState& state, const std::str
     std::ranges::for_each(state::followers_of(state, *cluster), add);
     if (source != nullptr) std::ranges::for_each(state::followers_of(state, *source), add);
   }
-  const state::Tenant* owner = state.find_tenant(tenant);
-  if (owner != nullptr && (owner->has_quota() || owner->has_quota_intended()))
-    std::ranges::for_each(state.clusters_of_tenant(tenant), add);
   return part;
 }
 
@@ -52,7 +49,7 @@ class Trial {
         const Context& context)
       : state_(state), name_(command.cluster), context_(context), is_new_(cluster == nullptr) {
     if (is_new_) return;
-    part_ = surroundings_of(state, name_, cluster->tenant());
+    part_ = surroundings_of(state, name_);
     to_be_ = definition::cluster_to_be(state, *cluster);
   }
 
@@ -62,13 +59,16 @@ class Trial {
     if (std::exchange(is_new_, false)) {
       // Only the whole state knows whether the name is free.
       ESAAS_TRY(Events created, decide(state_, step, context_));
-      part_ = surroundings_of(state_, name_, created.front().tenant());
+      part_ = surroundings_of(state_, name_);
       fold(std::move(created));
       to_be_ = part_.clusters.at(name_);
       return {};
     }
+    // New groups run beside the one that they replace.
+    if (step.request.scale().remove()) ESAAS_CHECK(admit_outcome(state_, to_be_));
     ESAAS_TRY(Events more, decide(part_, step, context_));
     const event::OperationRequested requested = more.front().operation_requested();
+    ESAAS_CHECK(admit(state_, &part_.clusters.at(name_), requested.request()));
     fold(std::move(more));
     const Result<void> imagined = definition::imagine_success(to_be_, requested.request());
     if (imagined || std::ranges::count(part_.clusters.at(name_).queued_operations(), requested.id()) > 0)
@@ -151,6 +151,11 @@ Result<Events> decide(const state::FleetState& state, const DefineCluster& comma
     if (!taken) return std::unexpected(of_step(std::move(taken).error(), index));
   }
   return trial.finish();
+}
+
+Command all_or_none(const std::vector<SubmitOperation>& operations) {
+  if (operations.size() == 1) return operations.front();
+  return DefineCluster{operations.front().cluster, {operations.begin(), operations.end()}};
 }
 
 Error of_step(Error error, std::size_t index) {

@@ -11,6 +11,9 @@ namespace esaas::command {
 /// as it will be when its turn comes.
 Result<Events> decide(const state::FleetState& state, const DefineCluster& command, const Context& context);
 
+/// One command for several operations on one cluster. There must be at least one.
+Command all_or_none(const std::vector<SubmitOperation>& operations);
+
 /// Marks a refusal as one of the step with this index: "count" becomes "steps[2].count".
 Error of_step(Error error, std::size_t index);
 /// The reverse. Nothing: the refusal is of no single step.

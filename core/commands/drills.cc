@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/commands/attribution.h"
+#include "core/commands/calendars.h"
 #include "core/commands/checks.h"
 #include "core/commands/decide_operation.h"
 #include "core/commands/repositories.h"
@@ -37,6 +38,10 @@ SubmitOperation creation_of_twin(const state::Cluster& original) {
 }
 
 }  // namespace
+
+Caller caller_of_drill(const std::string& requested_by) {
+  return {.token_id = requested_by, .tenant = {}, .role = model::TOKEN_ROLE_ADMIN, .address = {}, .via = "drill"};
+}
 
 void describe_twin(const state::Cluster& original, model::CreateCluster& create) {
   create.set_tenant(original.tenant());
@@ -73,10 +78,12 @@ Result<Events> decide(const state::FleetState& state, const BeginDrill& command,
   ESAAS_TRY(const state::Cluster* original, find_visible(state, command.cluster, context));
   if (original->has_drill() && original->drill().finished_at_us() == 0 && state.find_cluster(original->drill().twin()))
     return fail(ErrorCode::kConflict, "a drill is under way", "", "one_drill");
+  ESAAS_CHECK(pass_freeze(state, *original, context));
   model::Drill drill;
   drill.set_cluster(original->name());
   drill.set_repository(command.repository);
   drill.set_snapshot(command.snapshot);
+  drill.set_requested_by(context.caller.actor());
   drill.set_began_at_us(to_us(context.now));
   const SubmitOperation creation = creation_of_twin(*original);
   Result<Events> created = decide(state, creation, context);

@@ -8,8 +8,8 @@
 
 namespace esaas::command {
 
-/// The actor of all that a drill does. No account can have this name.
-inline constexpr char kDrillActor[] = "(drill)";
+/// Who asks for the steps of a drill. Its twin may have whatever an administrator has allowed the original.
+Caller caller_of_drill(const std::string& requested_by);
 
 /// Only the nodes: proxies, companions and policies would serve, consume and write as the original does.
 void describe_twin(const state::Cluster& original, model::CreateCluster& create);

@@ -24,17 +24,17 @@ Result<void> check_has_security(const std::string& version, std::string_view fie
       "engine_has_security");
 }
 
-Result<void> check_tiers(const model::ClusterSpec& spec) {
+}  // namespace
+
+Result<void> check_tiers(const model::ClusterSpec& spec, std::string_view field) {
   const auto& groups = spec.node_groups();
   if (std::ranges::all_of(groups, &std::string_view::empty, state::tier_of)) return {};
   const auto takes_new_indices = [](const model::NodeGroup& group) {
     return state::holds_data(group) && (state::tier_of(group).empty() || state::tier_of(group) == "hot");
   };
   if (std::ranges::any_of(groups, takes_new_indices)) return {};
-  return refuse("spec.node_groups", "new indices need a group with the role hot or data", "needs_data_node");
+  return refuse(field, "new indices need a group with the role hot or data", "needs_data_node");
 }
-
-}  // namespace
 
 void settle_engine(const state::Fleet& head, model::Request& request, const Context& context) {
   if (request.has_upgrade()) request.mutable_upgrade()->set_version(model::engine_name(request.upgrade().version()));
@@ -50,7 +50,7 @@ void settle_engine(const state::Fleet& head, model::Request& request, const Cont
 Result<void> check_engine(const state::Cluster* cluster, const model::Request& request, const Context& context) {
   if (cluster == nullptr) {
     const model::ClusterSpec& spec = request.create().spec();
-    ESAAS_CHECK(check_tiers(spec));
+    ESAAS_CHECK(check_tiers(spec, "spec.node_groups"));
     if (!spec.security()) return {};
     ESAAS_CHECK(check_has_security(spec.version(), "spec.security", context));
     return check_fits_security(spec);

@@ -4,8 +4,8 @@
 //
 // A kind that only asks something of Elasticsearch about named indices has six places: its message
 // (core/model/model.proto), its line in core/model/request.cc, its row in kinds.cc, its route
-// (api/routes/clusters/routes.yaml, with the kind's line in api/openapi.yaml) and its command
-// (api/cli/clusters/plain_changes.h). What changes nodes has reconcilers of its own besides, and the compiler names the
+// (api/routes/clusters/routes.yaml, with the kind's line in api/routes/operations/schemas.yaml) and its command
+// (see api/cli/clusters/patch.h). What changes nodes has reconcilers of its own besides, and the compiler names the
 // switches that lack it.
 
 #include <optional>

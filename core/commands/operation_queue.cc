@@ -31,6 +31,8 @@ bool takes_place_of(const state::Cluster& cluster, const state::Operation& activ
   if (model::runs_alongside(request)) return false;
   if (request.has_undelete()) return true;
   if (model::may_add_masters(request) && joining_master(cluster) != nullptr) return false;
+  // The group that takes over may be in the queue.
+  if (request.scale().remove() && request.undoes().empty() && !cluster.queued_operations().empty()) return false;
   return request.undoes() == active.id() || !why_corrects(active, request).empty();
 }
 
@@ -84,6 +86,7 @@ bool overwrites(const model::Request& later, const model::Request& earlier) {
   if (earlier.has_scale() || earlier.has_configure() || earlier.kind_case() != later.kind_case()) return true;
   // A size may be given in part.
   model::Request both = earlier;
+  if (both.has_resize()) both.mutable_resize()->clear_placement();
   both.MergeFrom(later);
   return google::protobuf::util::MessageDifferencer::Equals(both, later);
 }
@@ -120,6 +123,12 @@ void attribute(Events& events, const state::Cluster& cluster, const state::Opera
     event.mutable_actor()->set_kind(event::ACTOR_KIND_CONTROLLER);
     event.set_time_at_us(to_us(now));
   }
+}
+
+/// A repeated request finds its work done by the first. A second Kibana has that rule whatever its version and size.
+event::Event not_begun(const std::string& id, const model::Request& request, const Error& why) {
+  const bool is_done = why.rule == "changes_something" && !request.has_install_kibana();
+  return finished(id, is_done ? model::OPERATION_STATUS_SUCCEEDED : model::OPERATION_STATUS_FAILED, why.detail);
 }
 
 }  // namespace
@@ -219,8 +228,7 @@ Events start_next_operation(const state::FleetState& state, const state::Cluster
       begun.error().detail += ". It waited behind " + active->id() + ", which is stuck " + stuck;
     }
     const bool ends_the_others = begun && request.has_delete_();
-    Events more =
-        begun ? std::move(*begun) : Events{finished(id, model::OPERATION_STATUS_FAILED, begun.error().detail)};
+    Events more = begun ? std::move(*begun) : Events{not_begun(id, request, begun.error())};
     if (begun && model::runs_alongside(request)) running.insert(lane_of(request));
     if (begun) {
       const Events ended = end_overwritten(after, now, id, request);

@@ -8,6 +8,7 @@
 #include "core/commands/attribution.h"
 #include "core/commands/checks.h"
 #include "core/commands/decide_operation.h"
+#include "core/commands/groups.h"
 #include "core/commands/validate.h"
 #include "core/events/event.pb.h"
 #include "core/gate/warrants.h"
@@ -60,6 +61,7 @@ Result<Events> add_node_for(const state::Cluster& cluster, const std::string& id
   model::ScaleNodeGroup scale;
   scale.set_group(group.name());
   scale.set_count(group.count() + 1);
+  if (group.removed()) scale = addition_of(group, 1);
   if (state::is_proxy(group)) return conflict("the volume of a proxy has no data to restore", "holds_data");
   ESAAS_TRY(Events events, begin(cluster, id, scale));
   const auto& groups = cluster.spec().node_groups();
@@ -205,8 +207,6 @@ Result<Events> decide(const state::FleetState& state, const SetTenantRetention& 
   if (command.reason.size() > kReasonLengthMax)
     return refuse("reason", fmt::format("has more than {} characters", kReasonLengthMax), "length");
   ESAAS_CHECK(in_range(command.keep_s, 0, kKeepSecondsMax, "keep_s"));
-  if (tenant->keep_deleted_s() == command.keep_s)
-    return refuse("keep_s", "tenant " + command.tenant + " already has this value", "changes_something");
   event::Event event;
   event::TenantRetentionSet& payload = *event.mutable_tenant_retention_set();
   payload.set_name(command.tenant);

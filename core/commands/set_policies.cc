@@ -18,9 +18,6 @@ Result<Events> decide(const state::FleetState& state, const SetTenantPolicies& c
     return refuse("reason", "has more than " + std::to_string(kReasonLengthMax) + " characters", "length");
   }
   ESAAS_CHECK(validate_policies(command.policies, "policies"));
-  if (tenant->policies().SerializeAsString() == command.policies.SerializeAsString()) {
-    return refuse("policies", "tenant " + command.tenant + " already has these values", "changes_something");
-  }
   event::Event event;
   auto& payload = *event.mutable_tenant_policies_set();
   payload.set_name(command.tenant);
@@ -30,6 +27,7 @@ Result<Events> decide(const state::FleetState& state, const SetTenantPolicies& c
   payload.set_url(command.url);
   std::vector<const state::Cluster*> governed = state.clusters_of_tenant(command.tenant);
   std::erase_if(governed, [](const state::Cluster* one) { return one->spec().has_policies() || one->has_deleted(); });
+  if (tenant->policies().SerializeAsString() == command.policies.SerializeAsString()) governed.clear();
   ESAAS_TRY(*payload.mutable_reason(), reason_past_freezes(state, governed, command.reason, context));
   event.set_tenant(command.tenant);
   attribute(event, context);

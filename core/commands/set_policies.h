@@ -5,7 +5,7 @@
 
 namespace esaas::command {
 
-/// TenantPoliciesSet. kNotFound also for another tenant's; kInvalidArgument when nothing would change.
+/// TenantPoliciesSet. kNotFound also for another tenant's.
 Result<std::vector<event::Event>> decide(const state::FleetState& state, const SetTenantPolicies& command,
                                          const Context& context);
 

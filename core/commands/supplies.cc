@@ -123,6 +123,7 @@ Result<void> check_supplies(const state::FleetState& state, const state::Cluster
   for (int i = 0; i < created.node_groups_size(); ++i)
     ESAAS_CHECK(
         check.settings(created.node_groups(i).settings(), "spec.node_groups[" + std::to_string(i) + "].settings"));
+  if (request.scale().has_add()) return check.settings(request.scale().add().settings(), "add.settings");
   if (request.has_install_plugin()) return check.plugin(request.install_plugin().plugin(), "plugin");
   if (request.has_set_companion()) return check.companion(request.set_companion());
   ESAAS_CHECK(check.no_secrets(request.settings().persistent(), "persistent"));

@@ -6,6 +6,7 @@
 
 #include "core/commands/checks.h"
 #include "core/commands/contents.h"
+#include "core/commands/groups.h"
 #include "core/commands/validate_group.h"
 #include "core/commands/validate_settings.h"
 #include "core/model/content.h"
@@ -80,13 +81,19 @@ Result<void> validate_count(const model::NodeGroup* group, std::uint32_t count) 
 
 Result<void> validate(const model::ScaleNodeGroup& request) {
   ESAAS_CHECK(validate_name(request.group(), "group", 20));
+  if (request.remove() && (request.has_add() || request.count() != 0))
+    return refuse("remove", "cannot be combined with add or a count above 0", "removes_all_nodes");
+  if (request.has_add()) return validate_addition(request);
   // Whether the group may be left without nodes depends on its roles.
   return request.count() == 0 ? Result<void>() : in_range(request.count(), 1, kNodesPerClusterMax, "count");
 }
 
 Result<void> validate(const model::ResizeNodeGroup& request) {
   ESAAS_CHECK(validate_name(request.group(), "group", 20));
-  if (!request.has_resources() && request.count() == 0) return refuse("resources", "is missing", "required");
+  if (!request.has_resources() && request.count() == 0 && !request.has_placement())
+    return refuse("resources", "is missing", "required");
+  ESAAS_CHECK(validate_constraints(request.placement().constraints(), "placement.constraints"));
+  ESAAS_CHECK(validate_disk_type(request.placement().disk_type(), "placement.disk_type"));
   if (request.count() != 0) ESAAS_CHECK(in_range(request.count(), 1, kNodesPerClusterMax, "count"));
   return validate_resources(request.resources(), "resources", true);
 }

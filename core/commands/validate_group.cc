@@ -85,20 +85,6 @@ Result<void> validate_constraint(const model::Constraint& constraint, const std:
   return validate_operand(constraint, field, instructions);
 }
 
-Result<void> validate_disk_type(const std::string& type, const std::string& field) {
-  if (type.empty()) return {};
-  if (type.size() > kDiskTypeLengthMax) return refuse(field, "is too long", "length");
-  if (type == "root") return refuse(field, "leave it empty for the root disk", "disk_type");
-  if (type == "block" || type == "raw") {
-    return refuse(field, "\"" + type + "\" disks have no file system: use path, mount or a profile", "disk_type");
-  }
-  const auto is_good = [](char c) {
-    return is_lower(c) || is_digit(c) || (c >= 'A' && c <= 'Z') || c == '-' || c == '_' || c == '.';
-  };
-  if (std::ranges::all_of(type, is_good)) return {};
-  return refuse(field, "must be path, mount or a profile: letters, digits, '-', '_' and '.'", "disk_type");
-}
-
 Result<void> validate_roles(const model::NodeGroup& group, const std::string& field) {
   if (group.roles().empty()) {
     return refuse(field, "must include master or data, or be exactly one of coordinating, proxy and kibana",
@@ -121,20 +107,6 @@ Result<void> validate_roles(const model::NodeGroup& group, const std::string& fi
   }
   if (seen.size() - seen.count(model::NODE_ROLE_MASTER) > 1) {
     return refuse(field, "may contain only one of data, hot, warm and cold", "one_tier");
-  }
-  return {};
-}
-
-/// Nodes that keep nothing have transient places: nothing is reserved for them, and their disk is the sandbox's.
-/// Proxies keep nothing either, but their address is what the cluster is known by.
-Result<void> validate_place(const model::NodeGroup& group, const std::string& field) {
-  const bool keeps_nothing = !state::is_master_eligible(group) && !state::holds_data(group) && !state::is_proxy(group);
-  if (group.preemptible() && !keeps_nothing) {
-    return refuse(field + ".preemptible", "only a coordinating group or Kibana can be preemptible",
-                  "preemptible_keeps_nothing");
-  }
-  if (keeps_nothing && !group.disk_type().empty()) {
-    return refuse(field + ".disk_type", "must be empty: a stateless node uses the disk of its sandbox", "sandbox_disk");
   }
   return {};
 }
@@ -183,8 +155,37 @@ Result<void> validate_constraints(const Constraints& constraints, const std::str
   return {};
 }
 
+Result<void> validate_disk_type(const std::string& type, const std::string& field) {
+  if (type.empty()) return {};
+  if (type.size() > kDiskTypeLengthMax) return refuse(field, "is too long", "length");
+  if (type == "root") return refuse(field, "leave it empty for the root disk", "disk_type");
+  if (type == "block" || type == "raw") {
+    return refuse(field, "\"" + type + "\" disks have no file system: use path, mount or a profile", "disk_type");
+  }
+  const auto is_good = [](char c) {
+    return is_lower(c) || is_digit(c) || (c >= 'A' && c <= 'Z') || c == '-' || c == '_' || c == '.';
+  };
+  if (std::ranges::all_of(type, is_good)) return {};
+  return refuse(field, "must be path, mount or a profile: letters, digits, '-', '_' and '.'", "disk_type");
+}
+
+/// Nodes that keep nothing have transient places: nothing is reserved for them, and their disk is the sandbox's.
+/// Proxies keep nothing either, but their address is what the cluster is known by.
+Result<void> validate_place(const model::NodeGroup& group, const std::string& field) {
+  const bool keeps_nothing = !state::is_master_eligible(group) && !state::holds_data(group) && !state::is_proxy(group);
+  if (group.preemptible() && !keeps_nothing) {
+    return refuse(field + ".preemptible", "only a coordinating group or Kibana can be preemptible",
+                  "preemptible_keeps_nothing");
+  }
+  if (keeps_nothing && !group.disk_type().empty()) {
+    return refuse(field + ".disk_type", "must be empty: a stateless node uses the disk of its sandbox", "sandbox_disk");
+  }
+  return {};
+}
+
 Result<void> validate_group(const model::NodeGroup& group, const std::string& field) {
   ESAAS_CHECK(validate_name(group.name(), field + ".name", 20));
+  if (group.removed()) return refuse(field + ".removed", "is set by the server only", "read_only");
   ESAAS_CHECK(validate_roles(group, field + ".roles"));
   ESAAS_CHECK(validate_companion(group, field));
   if (!state::is_companion(group)) ESAAS_CHECK(in_range(group.count(), 1, kNodesPerClusterMax, field + ".count"));
@@ -197,7 +198,9 @@ Result<void> validate_group(const model::NodeGroup& group, const std::string& fi
 }
 
 int pattern_instructions(const model::Request& request) {
-  int all = instructions_of(request.proxies().constraints()) + instructions_of(request.set_companion().constraints());
+  int all = instructions_of(request.proxies().constraints()) + instructions_of(request.set_companion().constraints()) +
+            instructions_of(request.scale().add().constraints()) +
+            instructions_of(request.resize().placement().constraints());
   for (const model::NodeGroup& group : request.create().spec().node_groups() | std::views::take(kNodeGroupsMax))
     all += instructions_of(group.constraints());
   return all;

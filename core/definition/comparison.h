@@ -24,7 +24,7 @@ struct Comparison {
   }
 };
 
-/// "count 3, now 2; preemptible true, now false". Empty: the two messages, of one type, are equal.
+/// "count from 2 to 3; preemptible from false to true". Empty: the two messages, of one type, are equal.
 std::string differences(const google::protobuf::Message& now, const google::protobuf::Message& wanted);
 std::string item_path(std::string_view list, int index);
 std::unexpected<Error> unchangeable(std::string field, std::string what);

@@ -15,6 +15,7 @@ namespace {
 namespace json = boost::json;
 
 void add_group(const model::NodeGroup& group, model::Definition& definition) {
+  if (group.removed()) return;
   if (!state::is_companion(group)) {
     *definition.mutable_spec()->add_node_groups() = group;
   } else if (group.count() == 0) {

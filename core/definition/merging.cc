@@ -7,6 +7,8 @@
 
 #include "core/base/contains.h"
 #include "core/base/json_reading.h"
+#include "core/base/proto_json.h"
+#include "core/definition/defaults.h"
 #include "core/definition/forms.h"
 
 namespace esaas::definition {
@@ -67,7 +69,27 @@ void merge_patch(json::value& target, const json::value& patch) {
   }
 }
 
-json::object with_patch(const json::object& now, json::value patch) {
+void extend_patch(json::object& patch, const json::object& more) {
+  for (const auto& [name, value] : more) {
+    if (value.is_object() && json_at(patch, {name}).is_object()) {
+      extend_patch(patch[name].get_object(), value.get_object());
+    } else {
+      patch[name] = value;
+    }
+  }
+}
+
+json::object replacing(const google::protobuf::Descriptor& type, json::object value) {
+  for (int at = 0; at < type.field_count(); ++at) {
+    const google::protobuf::FieldDescriptor& field = *type.field(at);
+    json::value& member = value[field.name()];
+    if (member.is_object() && field.message_type() != nullptr && !field.is_repeated())
+      member = replacing(*field.message_type(), member.get_object());
+  }
+  return value;
+}
+
+json::object with_patch(const json::object& now, const state::Tenant& tenant, json::value patch) {
   // Settings may be nested, as in elasticsearch.yml, but are keyed by their full names.
   json::error_code absent;
   if (json::value* groups = patch.find_pointer("/spec/node_groups", absent); groups != nullptr && groups->is_object()) {
@@ -77,6 +99,14 @@ json::object with_patch(const json::object& now, json::value patch) {
     }
   }
   json::value patched = keyed(now);
+  if (json_at(patch, {"spec", "policies"}).is_object())
+    patched.at("spec").as_object().emplace("policies", to_json(tenant.policies()));
+  if (json_at(patch, {"windows"}).is_object())
+    patched.as_object().emplace("windows", to_json(tenant.calendar().windows()));
+  if (json::value* count = patch.find_pointer("/proxies/count", absent); count != nullptr && count->is_null()) {
+    const std::int64_t present = number_at(now, {"proxies", "count"});
+    *count = present == 0 ? kProxiesByDefault : present;
+  }
   merge_patch(patched, patch);
   return std::move(patched.get_object());
 }

@@ -7,14 +7,22 @@
 #include <vector>
 
 #include "core/definition/definition.pb.h"
+#include "core/state/state.pb.h"
 
 namespace esaas::definition {
 
 /// JSON Merge Patch (RFC 7396).
 void merge_patch(boost::json::value& target, const boost::json::value& patch);
 
-/// `now` is in the listed form; the patch, an object, and the result are in the keyed one.
-boost::json::object with_patch(const boost::json::object& now, boost::json::value patch);
+/// Adds the members of `more` to a patch. Unlike `merge_patch`, it keeps their nulls.
+void extend_patch(boost::json::object& patch, const boost::json::object& more);
+
+/// The patch that replaces a message of this type by `value`: it has null for each member that `value` lacks.
+boost::json::object replacing(const google::protobuf::Descriptor& type, boost::json::object value);
+
+/// `now` is in the listed form; the patch, an object, and the result are in the keyed one. A cluster's first own
+/// policies or windows take the place of all of its tenant's, so a patch of them starts from those.
+boost::json::object with_patch(const boost::json::object& now, const state::Tenant& tenant, boost::json::value patch);
 
 /// Both in the listed form. What the file leaves out stays. A list that it has is the whole list, but the groups,
 /// plugins, companions and users in it keep the members that it leaves out.

@@ -5,10 +5,12 @@
 
 #include <algorithm>
 
+#include "core/base/proto_json.h"
 #include "core/commands/autoscaling.h"
 #include "core/commands/checks.h"
 #include "core/commands/companion_catalogue.h"
 #include "core/commands/companions.h"
+#include "core/definition/changes.h"
 #include "core/definition/comparison.h"
 #include "core/model/content.h"
 #include "core/model/weekly_hours.h"
@@ -39,7 +41,7 @@ std::string item_changes(const auto& now, const auto& wanted, const auto& name_o
   return text;
 }
 
-/// "added", or "changed: count 3, now 2". Empty: it is so already.
+/// "added", or "changed: count from 2 to 3". Empty: it is so already.
 template <typename Message>
 std::string change_of(const Message* now, const Message& wanted) {
   if (now == nullptr) return "added";
@@ -125,6 +127,8 @@ void compare_companions(Comparison& comparison) {
   const auto& wanted = comparison.wanted.companions();
   for (int at = 0; at < wanted.size(); ++at) {
     const model::SetCompanion* now = find_in(comparison.now.companions(), wanted[at], &model::SetCompanion::name);
+    // A default that its kind has gained since is no reason to replace it.
+    if (change_of(now, wanted[at]).empty()) continue;
     const std::string what = now == nullptr ? "added" : change_of(now, with_defaults(comparison, wanted[at]));
     if (what.empty()) continue;
     *comparison.add("companion " + wanted[at].name() + " is " + what, item_path("companions", at))
@@ -141,11 +145,12 @@ void compare_companions(Comparison& comparison) {
 // ---- In the engine ----
 
 void compare_content(Comparison& comparison) {
-  const auto title_of = [](const model::ContentItem& item) { return model::title_of(item); };
-  const std::string what = item_changes(
-      comparison.now.content(), comparison.wanted.content(), title_of, [&](const auto& before, const auto& after) {
-        return model::body_of(before) == model::body_of(after) ? "" : title_of(after) + " is changed";
-      });
+  const auto bodies_of = [](const model::Definition& whole) {
+    boost::json::object bodies;
+    for (const model::ContentItem& item : whole.content()) bodies[model::title_of(item)] = model::body_of(item);
+    return bodies;
+  };
+  const std::string what = content_changes(bodies_of(comparison.now), bodies_of(comparison.wanted));
   if (what.empty()) return;
   *comparison.add("content is changed: " + what, "content", "items").mutable_content()->mutable_items() =
       comparison.wanted.content();
@@ -159,6 +164,11 @@ void compare_lifecycle(Comparison& comparison) {
     const std::string changed = differences(before, after);
     return changed.empty() ? changed : name_of(after) + " has " + changed;
   });
+  for (const model::LifecycleRule& rule : wanted) {
+    boost::json::object values = to_json(rule);
+    values.stable_erase("indices");
+    if (find_in(now, rule, name_of) == nullptr) append(what, rule.indices() + " has " + changes_between({}, values));
+  }
   const auto order_of = [&](const auto& rules, const auto& others) {
     std::vector<std::string> names;
     for (const model::LifecycleRule& rule : rules) {
@@ -167,7 +177,7 @@ void compare_lifecycle(Comparison& comparison) {
     return command::joined(names);
   };
   if (const std::string before = order_of(now, wanted), after = order_of(wanted, now); before != after)
-    append(what, fmt::format("order [{}], now [{}]", after, before));
+    append(what, fmt::format("order from [{}] to [{}]", before, after));
   if (what.empty()) return;
   *comparison.add("lifecycle rules are changed: " + what, "lifecycle", "rules").mutable_lifecycle()->mutable_rules() =
       wanted;
@@ -178,6 +188,8 @@ void compare_lifecycle(Comparison& comparison) {
 bool will_have_group(const Comparison& comparison, const std::string& name) {
   const model::NodeGroup* group = state::find_group(comparison.cluster.spec(), name);
   return (group != nullptr && group->count() > 0) || (name == "proxy" && comparison.wanted.has_proxies()) ||
+         (state::find_group(comparison.wanted.spec(), name) != nullptr &&
+          state::find_group(comparison.now.spec(), name) == nullptr) ||
          std::ranges::count(comparison.wanted.companions(), name, &model::SetCompanion::name) > 0;
 }
 
@@ -195,7 +207,8 @@ Result<void> compare_autoscaling(Comparison& comparison) {
     model::Autoscaling policy = wanted[at].policy();
     if (const model::NodeGroup* group = state::find_group(comparison.cluster.spec(), name))
       policy = command::settle_policy(policy, *group).value_or(policy);
-    const std::string what = change_of(now == nullptr ? nullptr : &now->policy(), policy);
+    const std::string what =
+        now == nullptr ? "added: " + changes_between({}, to_json(policy)) : change_of(&now->policy(), policy);
     if (what.empty()) continue;
     if (!will_have_group(comparison, name))
       return fail(ErrorCode::kInvalidArgument, "autoscaling: there is no group " + name, path, "known_group");
@@ -203,19 +216,21 @@ Result<void> compare_autoscaling(Comparison& comparison) {
   }
   for (const model::AutoscaledGroup& now : comparison.now.autoscaling()) {
     if (find_in(wanted, now, &model::AutoscaledGroup::group) == nullptr)
-      add(now.group(), "removed", "autoscaling", std::nullopt);
+      add(now.group(), "removed: " + changes_between(to_json(now.policy()), {}), "autoscaling", std::nullopt);
   }
   return {};
 }
 
 void compare_windows(Comparison& comparison) {
-  const model::Windows* now = comparison.now.has_windows() ? &comparison.now.windows() : nullptr;
   const model::Windows& wanted = comparison.wanted.windows();
-  std::string what = now == nullptr ? "" : "removed";
-  if (!wanted.items().empty()) what = change_of(now, model::settle_windows(wanted).value_or(wanted));
-  if (what.empty()) return;
-  comparison.steps.push_back(
-      {"windows are " + what, command::SetWindows{.owner = {}, .windows = wanted, .reason = {}}, "windows"});
+  const auto in_words = [](const model::Windows& windows) {
+    return windows.items().empty() ? "none"
+                                   : windows_in_words(to_json(model::settle_windows(windows).value_or(windows)));
+  };
+  const std::string before = in_words(comparison.now.windows());
+  if (before == in_words(wanted)) return;
+  comparison.steps.push_back({fmt::format("windows from {} to {}", before, in_words(wanted)),
+                              command::SetWindows{.owner = {}, .windows = wanted, .reason = {}}, "windows"});
 }
 
 }  // namespace

@@ -9,6 +9,10 @@
 
 #include "core/commands/begin.h"
 #include "core/commands/checks.h"
+#include "core/commands/groups.h"
+#include "core/commands/placement.h"
+#include "core/commands/validate.h"
+#include "core/commands/validate_group.h"
 #include "core/commands/validate_settings.h"
 #include "core/definition/comparison.h"
 #include "core/model/engine.h"
@@ -33,7 +37,8 @@ KeyChanges key_changes(const auto& now, const auto& wanted) {
     if (value == old) return;
     changes.values.emplace_back(key, value);
     changes.origins.push_back(origin);
-    changes.text += " " + key + "=" + value + (old.empty() ? "" : " (now " + old + ")");
+    changes.text += fmt::format("{} {} from {} to {}", changes.text.empty() ? "" : ";", key, old.empty() ? "none" : old,
+                                value.empty() ? "none" : value);
   };
   for (int at = 0; at < wanted.size(); ++at) {
     const auto old = before.extract(wanted[at].key());
@@ -77,59 +82,117 @@ Result<void> compare_settings(Comparison& comparison, const model::NodeGroup& no
   return {};
 }
 
-void compare_size(Comparison& comparison, const model::NodeGroup& now, const model::NodeGroup& wanted,
-                  const std::string& path) {
-  const bool is_scaled = wanted.count() != 0 && wanted.count() != now.count();
-  std::string what = is_scaled ? fmt::format("{} nodes, now {}", wanted.count(), now.count()) : "";
-  const model::Resources after = command::with(now.resources(), wanted.resources());
-  const std::string sizes = differences(now.resources(), after);
-  if (!sizes.empty()) {
-    what += (what.empty() ? "" : "; ") + sizes;
+/// Count, size and placement are one step, so that no node is replaced twice.
+Result<void> compare_nodes(Comparison& comparison, const model::NodeGroup& now, const model::NodeGroup& wanted,
+                           const std::string& path) {
+  const bool is_scaled = wanted.count() != now.count();
+  std::string what = is_scaled ? fmt::format("count from {} to {}", now.count(), wanted.count()) : "";
+  const auto differ = [&](const auto& before, const auto& after) {
+    if (command::same(before, after)) return false;
+    what += (what.empty() ? "" : "; ") + differences(before, after);
+    return true;
+  };
+  const bool is_resized = differ(now.resources(), command::with(now.resources(), wanted.resources()));
+  const bool is_moved = differ(command::placement_of(now), command::placement_of(wanted));
+  if (is_moved) {
+    // The request has these under other names.
+    ESAAS_CHECK(command::validate_constraints(wanted.constraints(), path + ".constraints"));
+    ESAAS_CHECK(command::validate_disk_type(wanted.disk_type(), path + ".disk_type"));
+    ESAAS_CHECK(command::validate_place(wanted, path));
+  }
+  if (is_resized || is_moved) {
     model::ResizeNodeGroup& resize = *comparison.add(now.name() + ": " + what, path).mutable_resize();
     resize.set_group(now.name());
-    *resize.mutable_resources() = wanted.resources();
+    if (is_resized) *resize.mutable_resources() = wanted.resources();
+    if (is_moved) *resize.mutable_placement() = command::placement_of(wanted);
     if (is_scaled) resize.set_count(wanted.count());
   } else if (is_scaled) {
     model::ScaleNodeGroup& scale = *comparison.add(now.name() + ": " + what, path).mutable_scale();
     scale.set_group(now.name());
     scale.set_count(wanted.count());
   }
+  return {};
 }
 
-/// The members that a group keeps for life.
-model::NodeGroup fixed_part(const model::NodeGroup& group, const model::NodeGroup& otherwise) {
-  model::NodeGroup fixed;
-  *fixed.mutable_roles() = (group.roles().empty() ? otherwise : group).roles();
-  std::ranges::sort(*fixed.mutable_roles());
-  *fixed.mutable_constraints() = group.constraints();
-  fixed.set_disk_type(group.disk_type());
-  fixed.set_preemptible(group.preemptible());
-  return fixed;
+Result<void> compare_group(Comparison& comparison, const model::NodeGroup& now, model::NodeGroup wanted,
+                           const std::string& path) {
+  if (MessageDifferencer::Equals(wanted, now)) return {};
+  if (wanted.roles().empty()) *wanted.mutable_roles() = now.roles();
+  if (!std::ranges::is_permutation(wanted.roles(), now.roles()) || wanted.preemptible() != now.preemptible()) {
+    return unchangeable(path,
+                        "roles and preemptible of group " + now.name() +
+                            " cannot be changed after creation: add a group with another name, and remove this one");
+  }
+  // In a resize, a count of 0 means that it stays. So a tier is emptied by a step of its own.
+  model::NodeGroup first = now;
+  if (wanted.count() == 0) first.set_count(0);
+  ESAAS_CHECK(compare_nodes(comparison, now, first, path));
+  ESAAS_CHECK(compare_nodes(comparison, first, wanted, path));
+  return compare_settings(comparison, now, std::move(wanted), path);
 }
 
+/// What the definition says about a group must go with it, since nothing changes that is not named.
+Result<void> check_unused(const model::Definition& wanted, const model::ClusterSpec& after,
+                          const model::NodeGroup& removed) {
+  const auto refuse = [&](const std::string& field) {
+    return command::refuse(field, "needs group " + removed.name() + ", which is removed: remove this too",
+                           "known_group");
+  };
+  for (int at = 0; at < wanted.autoscaling_size(); ++at) {
+    if (wanted.autoscaling(at).group() == removed.name()) return refuse(item_path("autoscaling", at));
+  }
+  const std::string_view tier = state::tier_of(removed);
+  if (std::ranges::count(after.node_groups(), tier, state::tier_of) > 0) return {};
+  for (int at = 0; at < wanted.lifecycle_size(); ++at) {
+    const model::LifecycleRule& rule = wanted.lifecycle(at);
+    if ((tier == "warm" && rule.has_warm_after_s()) || (tier == "cold" && rule.has_cold_after_s()))
+      return refuse(fmt::format("{}.{}_after_s", item_path("lifecycle", at), tier));
+  }
+  return {};
+}
+
+/// New groups come first and removed ones last, so that shards and votes have somewhere to go.
 Result<void> compare_groups(Comparison& comparison) {
   const auto& groups = comparison.wanted.spec().node_groups();
+  const auto find_present = [&](const model::NodeGroup& wanted) {
+    const model::NodeGroup* group = state::find_group(comparison.cluster.spec(), wanted.name());
+    return group == nullptr || group->removed() ? nullptr : group;
+  };
+  model::ClusterSpec after;
   std::set<std::string_view> named;
+  bool is_regrouped = false;
   for (int at = 0; at < groups.size(); ++at) {
+    const model::NodeGroup& group = groups[at];
     const std::string path = item_path("spec.node_groups", at);
-    const model::NodeGroup* now = state::find_group(comparison.cluster.spec(), groups[at].name());
-    if (now == nullptr)
-      return unchangeable(path, "a group cannot be added to an existing cluster: " + groups[at].name());
-    if (!named.insert(now->name()).second)
-      return command::refuse(path + ".name", "\"" + now->name() + "\" is given twice", "unique");
-    if (!MessageDifferencer::Equals(fixed_part(groups[at], *now), fixed_part(*now, *now))) {
-      return unchangeable(path, "roles, constraints, disk_type and preemptible of group " + now->name() +
-                                    " cannot be changed after creation");
+    if (!named.insert(group.name()).second)
+      return command::refuse(path + ".name", "\"" + group.name() + "\" is given twice", "unique");
+    if (group.removed()) return command::refuse(path + ".removed", "is set by the server only", "read_only");
+    const model::NodeGroup* now = find_present(group);
+    model::NodeGroup& to_be = *after.add_node_groups() = now == nullptr ? group : *now;
+    to_be.set_count(group.count());
+    if (now != nullptr) continue;
+    if (std::cmp_greater(groups.size(), command::kNodeGroupsMax)) {
+      return command::refuse("spec.node_groups",
+                             fmt::format("has too many entries; the maximum is {}", command::kNodeGroupsMax),
+                             "node_groups_max");
     }
-    compare_size(comparison, *now, groups[at], path);
-    ESAAS_CHECK(compare_settings(comparison, *now, groups[at], path));
+    ESAAS_CHECK(command::validate_group(group, path));
+    *comparison.add(fmt::format("group {} is added with a count of {}", group.name(), group.count()), path, "add")
+         .mutable_scale() = command::addition_of(group, group.count());
+    is_regrouped = true;
+  }
+  for (int at = 0; at < groups.size(); ++at) {
+    if (const model::NodeGroup* now = find_present(groups[at]))
+      ESAAS_CHECK(compare_group(comparison, *now, groups[at], item_path("spec.node_groups", at)));
   }
   for (const model::NodeGroup& group : comparison.now.spec().node_groups()) {
     if (named.contains(group.name())) continue;
-    return unchangeable("spec.node_groups", "the definition lacks group " + group.name() +
-                                                ", which cannot be removed from an existing cluster");
+    ESAAS_CHECK(check_unused(comparison.wanted, after, group));
+    *comparison.add("group " + group.name() + " is removed", "spec.node_groups", "group").mutable_scale() =
+        command::removal_of(group.name(), "");
+    is_regrouped = true;
   }
-  return {};
+  return is_regrouped ? command::validate_shape(after, "spec.node_groups") : Result<void>();
 }
 
 void compare_plugins(Comparison& comparison) {
@@ -172,13 +235,13 @@ Result<void> compare_spec(Comparison& comparison) {
   const model::ClusterSpec& now = comparison.now.spec();
   const model::ClusterSpec& wanted = comparison.wanted.spec();
   if (const std::string version = model::engine_name(wanted.version()); !version.empty() && version != now.version()) {
-    comparison.add("version " + version + ", now " + now.version(), "spec.version", "version")
+    comparison.add("version from " + now.version() + " to " + version, "spec.version", "version")
         .mutable_upgrade()
         ->set_version(version);
   }
   if (const std::string platform(model::platform_of(now));
       !wanted.platform().empty() && wanted.platform() != platform) {
-    comparison.add("platform " + wanted.platform() + ", now " + platform, "spec.platform", "platform")
+    comparison.add("platform from " + platform + " to " + wanted.platform(), "spec.platform", "platform")
         .mutable_move()
         ->set_platform(wanted.platform());
   }

@@ -3,9 +3,9 @@
 #include <fmt/format.h>
 #include <re2/re2.h>
 
-#include "core/base/json_reading.h"
 #include "core/base/proto_json.h"
 #include "core/commands/define_cluster.h"
+#include "core/definition/changes.h"
 #include "core/definition/comparison.h"
 #include "core/definition/definition.h"
 #include "core/definition/forms.h"
@@ -90,19 +90,7 @@ Result<std::vector<Step>> steps_to_create(const model::Definition& wanted,
 }  // namespace
 
 std::string differences(const google::protobuf::Message& now, const google::protobuf::Message& wanted) {
-  const boost::json::object before = to_json(now);
-  const boost::json::object after = to_json(wanted);
-  const auto text_of = [](const boost::json::object& object, const std::string& name) {
-    const std::string text = text_at(object, {name});
-    return text.empty() ? "-" : text;
-  };
-  std::string text;
-  for (int at = 0; at < now.GetDescriptor()->field_count(); ++at) {
-    const std::string& name = now.GetDescriptor()->field(at)->name();
-    if (json_at(before, {name}) == json_at(after, {name})) continue;
-    text += fmt::format("{}{} {}, now {}", text.empty() ? "" : "; ", name, text_of(after, name), text_of(before, name));
-  }
-  return text;
+  return changes_between(to_json(now), to_json(wanted));
 }
 
 std::string item_path(std::string_view list, int index) { return fmt::format("{}[{}]", list, index); }

@@ -10,7 +10,7 @@
 namespace esaas::definition {
 
 struct Step {
-  std::string what;  ///< for a person: "data: 3 nodes, now 2"
+  std::string what;  ///< for a person: "data: count from 2 to 3"
   command::DefineCluster::Step command;
   /// Where the request is in the definition's listed form: its member `member`, or else all of it, is at `path`.
   std::string path;
@@ -20,7 +20,7 @@ struct Step {
 };
 
 /// `cluster` is as it is to be (outcome.h); null: it is created. A list or section that `wanted` lacks is removed. A
-/// version, count or size that it lacks stays, since no cluster is without one. Refuses what no operation changes.
+/// version or size that it lacks stays, since no cluster is without one. Refuses what no operation changes.
 Result<std::vector<Step>> steps_to(const state::Cluster* cluster, const model::Definition& wanted,
                                    const model::CompanionCatalogue* companions);
 

@@ -9,6 +9,16 @@
 
 namespace esaas::event {
 
+std::uint32_t reader_needed_for(const Event& event) {
+  const auto regroups = [](const model::Request& request) {
+    return request.scale().has_add() || request.scale().remove() || request.resize().has_placement();
+  };
+  const bool is_about_groups = regroups(event.operation_requested().request()) ||
+                               regroups(event.campaign_requested().plan().request()) ||
+                               event.node_group_scaled().removed() || event.node_group_resized().has_placement();
+  return is_about_groups ? 2 : 1;
+}
+
 std::string encode(const Event& event) {
   std::string bytes;
   bytes.reserve(event.ByteSizeLong());

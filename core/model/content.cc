@@ -1,7 +1,5 @@
 #include "core/model/content.h"
 
-#include <boost/json/serialize.hpp>
-
 #include <algorithm>
 #include <tuple>
 
@@ -10,14 +8,6 @@
 
 namespace esaas::model {
 namespace {
-
-template <typename Function>
-void for_each_body(boost::json::value& items, Function function) {
-  if (!items.is_array()) return;
-  for (boost::json::value& item : items.get_array()) {
-    if (auto* body = item.is_object() ? item.get_object().if_contains("body") : nullptr) function(*body);
-  }
-}
 
 auto order_of(const ContentItem& item) {
   return std::tuple(!is_file(item), item.kind(), std::string_view(item.name()));
@@ -61,17 +51,10 @@ bool are_equal(const ContentItems& some, const ContentItems& others) {
 
 void sort_items(ContentItems& items) { std::ranges::sort(items, {}, order_of); }
 
-void bodies_to_text(boost::json::value& items) {
-  for_each_body(items, [](boost::json::value& body) {
-    if (body.is_object()) body = boost::json::serialize(body);
-  });
-}
-
 void bodies_to_objects(boost::json::value& items) {
-  for_each_body(items, [](boost::json::value& body) {
-    if (auto parsed = body.is_string() ? parse_json(body.get_string()) : Result<boost::json::value>(body))
-      body = *parsed;
-  });
+  for (boost::json::value& item : items.as_array()) {
+    if (auto parsed = parse_json(item.at("body").as_string())) item.at("body") = std::move(*parsed);
+  }
 }
 
 boost::json::value body_of(const ContentItem& item) { return parse_json(item.body()).value_or(nullptr); }

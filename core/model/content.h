@@ -19,9 +19,7 @@ std::string title_of(const ContentItem& item);
 const ContentItem* find_item(const ContentItems& items, const ContentItem& like);
 void sort_items(ContentItems& items);
 
-/// Makes a list of items fit for from_json. What is no such list stays, to be refused there.
-void bodies_to_text(boost::json::value& items);
-/// The reverse.
+/// Of a list of items as to_json gives it.
 void bodies_to_objects(boost::json::value& items);
 /// The item's body; null if it is no JSON.
 boost::json::value body_of(const ContentItem& item);

@@ -97,6 +97,7 @@ bool runs_alongside(const Request& request) {
 
 std::string count_of(const std::string& group) { return "count of group " + group; }
 std::string size_of(const std::string& group) { return "size of group " + group; }
+std::string placement_of_group(const std::string& group) { return "placement of group " + group; }
 std::string definition_of(const std::string& group) { return "definition of companion " + group; }
 std::string node_setting(const std::string& group, const std::string& key) {
   return "setting " + key + " of group " + group;
@@ -111,6 +112,7 @@ std::vector<std::string> things_of(const Request& request) {
     case Request::kScale: return {count_of(request.scale().group())};
     case Request::kResize:
       if (request.resize().has_resources()) things.push_back(size_of(request.resize().group()));
+      if (request.resize().has_placement()) things.push_back(placement_of_group(request.resize().group()));
       if (request.resize().count() != 0) things.push_back(count_of(request.resize().group()));
       break;
     case Request::kConfigure:

@@ -62,6 +62,7 @@ bool runs_alongside(const Request& request);
 // What requests and events change, by name: "count of group data", "setting a.b of group data", "version".
 std::string count_of(const std::string& group);
 std::string size_of(const std::string& group);
+std::string placement_of_group(const std::string& group);
 std::string definition_of(const std::string& group);
 std::string node_setting(const std::string& group, const std::string& key);
 std::string plugin_named(const std::string& name);

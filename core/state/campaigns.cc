@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <optional>
+#include <set>
 #include <utility>
 
 #include "core/events/event.pb.h"
@@ -89,9 +90,8 @@ void end_step(Campaign& campaign, const event::CampaignStepChanged& payload) {
   }
   if (payload.stays_watched()) {
     for (const model::Vitals& before : step->before()) {
-      model::Vitals& kept = *campaign.add_changed();
-      kept.set_cluster(before.cluster());
-      kept.set_health(before.health());
+      model::Vitals& kept = *campaign.add_changed() = before;
+      kept.clear_load();
     }
   }
   if (payload.status() == model::STEP_STATUS_FAILED) {
@@ -114,6 +114,20 @@ void change_step(Campaign& campaign, const event::Event& event) {
   if (step == nullptr) return;
   if (payload.status() == model::STEP_STATUS_WATCHED) return watch(*step, event);
   step->set_status(model::STEP_STATUS_STUCK);
+}
+
+void change_wait(Campaign& campaign, const event::Event& event) {
+  const event::CampaignWaitChanged& payload = event.campaign_wait_changed();
+  campaign.set_waits(payload.why());
+  if (!payload.has_doubts()) return;
+  const std::set<std::string_view> doubted(payload.doubts().clusters().begin(), payload.doubts().clusters().end());
+  for (model::Vitals& one : *campaign.mutable_changed()) {
+    if (!doubted.contains(one.cluster())) {
+      one.clear_doubted_at_us();
+    } else if (!one.has_doubted_at_us()) {
+      one.set_doubted_at_us(event.time_at_us());
+    }
+  }
 }
 
 void set_status(Campaign& campaign, model::CampaignStatus status, const std::string& why) {
@@ -178,7 +192,7 @@ void evolve_campaign(Campaign& campaign, const event::Event& event) {
     case event::Event::kCampaignStepChanged: return change_step(campaign, event);
     case event::Event::kCampaignWatchBegan:
       return campaign.set_watched_until_at_us(event.campaign_watch_began().until_at_us());
-    case event::Event::kCampaignWaitChanged: return campaign.set_waits(event.campaign_wait_changed().why());
+    case event::Event::kCampaignWaitChanged: return change_wait(campaign, event);
     case event::Event::kCampaignPaused:
       return set_status(campaign, model::CAMPAIGN_STATUS_PAUSED, event.campaign_paused().why());
     case event::Event::kCampaignContinued: return set_status(campaign, model::CAMPAIGN_STATUS_RUNNING, "");

@@ -26,7 +26,7 @@ bool is_same_definition(const model::NodeGroup& left, const model::NodeGroup& ri
 
 bool needs_replacement(const Cluster& cluster, const model::NodeGroup& group, const Node& node) {
   if (is_elsewhere(cluster, node)) return !is_former_proxy(cluster, node) && !is_unscheduled(node);
-  if (!model::equal(node.resources(), group.resources())) return true;
+  if (node.place().has_outdated() || !model::equal(node.resources(), group.resources())) return true;
   const model::LaunchInputs& inputs = node.task().inputs();
   return group.count() == 1 && inputs.has_definition() && is_joined(node) && !node.task().kill_intended() &&
          !is_same_definition(inputs.definition(), group);

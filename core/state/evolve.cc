@@ -51,6 +51,7 @@ void insert_sorted(RepeatedPtrField<Item>& items, Item item, Key key) {
 void apply(FleetState& state, const event::ControllerStarted& payload, const event::Event& event) {
   state.head.set_leader_term(payload.term());
   if (payload.safe_defaults()) state.head.set_safe_defaults(true);
+  if (payload.strict_input()) state.head.set_strict_input(true);
   if (payload.has_clock()) start_clock(state, payload.clock(), event);
   // Without a framework nothing runs yet, and it may still be another one.
   const bool is_open = !state.head.has_task_user() || state.head.framework_id().empty();

@@ -33,6 +33,8 @@ void apply(FleetState& state, const event::WindowsSet& payload, const event::Eve
     calendar.clear_windows();
     if (payload.has_after()) *calendar.mutable_windows() = payload.after();
   });
+  const auto cluster = state.clusters.find(event.cluster());
+  if (payload.is_revision() && cluster != state.clusters.end()) cluster->second.set_revision(event.seq());
 }
 
 void apply(FleetState& state, const event::FreezeDeclared& payload, const event::Event& event) {

@@ -5,8 +5,10 @@
 #include <map>
 #include <tuple>
 
+#include "core/base/contains.h"
 #include "core/state/evolve_elasticsearch.h"
 #include "core/state/fleet_state.h"
+#include "core/state/kept.h"
 #include "core/state/launch_inputs.h"
 #include "core/state/outage.h"
 
@@ -50,6 +52,22 @@ bool has_hold_at(const Cluster& cluster, int index, const std::string& rule, con
   return index < cluster.holds_size() && hold_key(cluster.holds(index)) == std::tie(rule, node);
 }
 
+void set_placement(Cluster& cluster, model::NodeGroup& group, const event::PlacementChange& change) {
+  group.set_disk_type(change.after().disk_type());
+  *group.mutable_constraints() = change.after().constraints();
+  const auto mark = [&](model::Place& place) {
+    if (!contains(change.outdated(), place.volume_id())) return place.clear_outdated();
+    if (!place.has_outdated()) *place.mutable_outdated() = change.before();
+  };
+  for (Node& node : *cluster.mutable_nodes()) {
+    if (node.group() == group.name() && node.has_place()) mark(*node.mutable_place());
+  }
+  if (!cluster.has_kept()) return;
+  for (model::Kept& kept : *cluster.mutable_kept()->mutable_items()) {
+    if (kept.has_volume() && group_of_volume(cluster, kept.name()) == &group) mark(*kept.mutable_volume());
+  }
+}
+
 }  // namespace
 
 Cluster begin_cluster(const event::ClusterCreated& payload, const event::Event& event) {
@@ -71,14 +89,19 @@ Cluster begin_cluster(const event::ClusterCreated& payload, const event::Event& 
 void apply(Cluster& cluster, const event::NodeGroupScaled& payload, const event::Event& event) {
   const int index = index_of_group(cluster, payload.group());
   if (index < 0) return;
-  cluster.mutable_spec()->mutable_node_groups(index)->set_count(payload.count_after());
+  model::NodeGroup& group = *cluster.mutable_spec()->mutable_node_groups(index);
+  group.set_count(payload.count_after());
+  group.clear_removed();
+  if (payload.removed()) group.set_removed(true);
   cluster.set_revision(event.seq());
 }
 
 void apply(Cluster& cluster, const event::NodeGroupResized& payload, const event::Event& event) {
   const int index = index_of_group(cluster, payload.group());
   if (index < 0) return;
-  *cluster.mutable_spec()->mutable_node_groups(index)->mutable_resources() = payload.after();
+  model::NodeGroup& group = *cluster.mutable_spec()->mutable_node_groups(index);
+  *group.mutable_resources() = payload.after();
+  if (payload.has_placement()) set_placement(cluster, group, payload.placement());
   // Asked for anew, it is tried anew: an agent that had no room may have some by now.
   for (Node& node : *cluster.mutable_nodes()) {
     if (node.group() != payload.group()) continue;
@@ -96,7 +119,7 @@ void apply(Cluster& cluster, const event::NodeGroupConfigured& payload, const ev
   cluster.set_revision(event.seq());
 }
 
-/// A companion that was taken away is a group of no nodes: it comes back as what it is now.
+/// A group that was removed has a count of 0: it comes back as what it is now.
 void apply(Cluster& cluster, const event::NodeGroupAdded& payload, const event::Event& event) {
   const int index = index_of_group(cluster, payload.group().name());
   if (index >= 0 && cluster.spec().node_groups(index).count() != 0) return;
@@ -188,6 +211,8 @@ void apply(Cluster& cluster, const event::ClusterHealthChanged& payload, const e
   }
   if (cluster.health().status() != payload.after().status()) cluster.set_health_since_at_us(event.time_at_us());
   *cluster.mutable_health() = payload.after();
+  cluster.clear_unhealthy_indices();
+  if (payload.has_indices()) *cluster.mutable_unhealthy_indices() = payload.indices();
 }
 
 void apply(Cluster& cluster, const event::ClusterBootstrapped&, const event::Event&) { cluster.set_bootstrapped(true); }

@@ -26,4 +26,8 @@ std::vector<const Node*> reusable_nodes(const Cluster& cluster, const model::Nod
   return nodes;
 }
 
+bool is_in_use(const Cluster& cluster, const model::NodeGroup& group) {
+  return !group.removed() || std::ranges::count(cluster.nodes(), group.name(), &Node::group) > 0;
+}
+
 }  // namespace esaas::state

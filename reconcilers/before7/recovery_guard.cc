@@ -11,7 +11,9 @@
 #include <vector>
 
 #include "core/model/capabilities.h"
+#include "core/state/following.h"
 #include "core/state/launch_inputs.h"
+#include "core/state/removals.h"
 #include "reconcilers/before7/write_stop.h"
 #include "reconcilers/engines/rest/errors.h"
 #include "reconcilers/engines/rest/requests.h"
@@ -40,6 +42,7 @@ constexpr Duration kAskedEverybody = std::chrono::minutes{1};
 /// Of an index that has no value of its own: what the nodes are started with. Never ours.
 std::string_view default_of(const state::Cluster& cluster) {
   for (const model::NodeGroup& group : cluster.spec().node_groups()) {
+    if (!state::is_in_use(cluster, group)) continue;
     for (const model::Setting& setting : group.settings()) {
       if (setting.key() == kSetting) return setting.value() == kAllCopies ? kFull : std::string_view(setting.value());
     }
@@ -77,7 +80,10 @@ bool is_in_step(const View& view, const Node& node) {
   if (node.task().state() == model::TASK_STATE_KILLING && !node.task().kill_intended()) return true;
   if (node.removing()) return node.drain() == state::DRAIN_STATUS_FINISHED && is_reserved(node);
   if (node.has_restart()) return is_recent(view, expected_back_at_us(node.restart())) || is_joined(node);
-  if (!node.has_growth()) return false;
+  // A stop of all nodes was called off after their kills were logged. Those are now repeated one by one.
+  if (!node.has_growth())
+    return node.task().kill_intended() && is_joined(node) && !node.has_kept_volume() &&
+           view.cluster().phase() == state::CLUSTER_PHASE_RUNNING && !state::is_released(view.cluster());
   if (is_stopped(node)) return is_recent(view, node.task().state_since_at_us());
   if (node.task().kill_intended()) return true;
   const auto status = node.growth().status();

@@ -30,17 +30,17 @@ bool kills_nodes(const state::Cluster& cluster, const model::Request& request) {
 std::vector<std::string> loss_warnings(const state::Cluster& cluster, const model::Request& request,
                                        const Observation* seen) {
   const std::string& version = cluster.spec().version();
-  const bool replaces = request.has_move() || request.resize().has_resources();
+  const bool replaces = request.has_move() || request.resize().has_resources() || request.resize().has_placement();
   const std::string& scaled = request.has_scale() ? request.scale().group() : request.resize().group();
   const std::uint32_t count = request.has_scale() ? request.scale().count() : request.resize().count();
   std::uint32_t data_nodes = 0;
   std::uint32_t masters = 0;
-  std::uint32_t masters_after = 0;
+  std::uint32_t masters_after = state::is_master_eligible(request.scale().add()) ? count : 0;
   for (const model::NodeGroup& group : cluster.spec().node_groups()) {
     if (state::holds_data(group)) data_nodes += group.count();
-    if (!state::is_master_eligible(group)) continue;
+    if (!state::is_master_eligible(group) || group.removed()) continue;
     masters += group.count();
-    masters_after += group.name() == scaled && count != 0 ? count : group.count();
+    masters_after += group.name() == scaled && (count != 0 || request.has_scale()) ? count : group.count();
     if (masters == 1 && replaces && (request.has_move() || group.name() == scaled)) ++masters_after;
   }
   const bool restarts = restarts_in_turn(request);

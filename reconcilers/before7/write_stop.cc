@@ -9,6 +9,7 @@
 #include "core/model/capabilities.h"
 #include "core/state/following.h"
 #include "core/state/launch_inputs.h"
+#include "core/state/removals.h"
 #include "reconcilers/before7/recovery_guard.h"
 #include "reconcilers/before7/translog_sync.h"
 #include "reconcilers/engines/rest/errors.h"
@@ -37,9 +38,10 @@ bool has_replica(const Observation& seen) {
 /// 2.x reads values in any letter case.
 bool has_node_setting(const state::Cluster& cluster, std::string_view key, std::string_view value) {
   return std::ranges::any_of(cluster.spec().node_groups(), [&](const model::NodeGroup& group) {
-    return std::ranges::any_of(group.settings(), [&](const model::Setting& setting) {
-      return setting.key().ends_with(key) && lower_case(setting.value()) == value;
-    });
+    return state::is_in_use(cluster, group) &&
+           std::ranges::any_of(group.settings(), [&](const model::Setting& setting) {
+             return setting.key().ends_with(key) && lower_case(setting.value()) == value;
+           });
   });
 }
 

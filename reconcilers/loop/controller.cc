@@ -89,7 +89,8 @@ Controller::Controller(ControllerOptions options, state::FleetState state, const
       campaigns_(
           platform_context(log), *platform_, polls_,
           {.decide = [this](const Submission& one, std::size_t before, Time now) { return decide(one, now, before); },
-           .changed = [this](const std::string& cluster, Time now) { changed(cluster, now); }}) {}
+           .changed = [this](const std::string& cluster, Time now) { changed(cluster, now); }}),
+      drills_(platform_context(log), polls_, [this](const Submission& one, Time now) { return accept(one, now); }) {}
 
 PlatformContext Controller::platform_context(const store::EventLog& log) {
   return {options_,
@@ -109,7 +110,10 @@ void Controller::start(Time now) {
   event.mutable_controller_started()->set_term(state().head.leader_term() + 1);
   if (state().head.installation().empty()) event.mutable_controller_started()->set_installation(options_.installation);
   event.mutable_controller_started()->set_task_user(options_.task_user);
-  if (options_.safe_defaults && state().seq() == 0) event.mutable_controller_started()->set_safe_defaults(true);
+  if (options_.safe_defaults && state().seq() == 0) {
+    event.mutable_controller_started()->set_safe_defaults(true);
+    event.mutable_controller_started()->set_strict_input(true);
+  }
   if (!options_.name.empty()) event.mutable_controller_started()->set_controller(options_.name);
   if (!options_.why_it_leads.empty()) event.mutable_controller_started()->set_why(options_.why_it_leads);
   if (options_.clock) *event.mutable_controller_started()->mutable_clock() = *options_.clock;
@@ -159,6 +163,7 @@ void Controller::prolong_what_is_kept(Time now) {
 
 std::optional<Time> Controller::turn(Time now) {
   campaigns_.settle(now);
+  drills_.settle(now);
   if (schedule_.take_all_marked()) look_at_all(state(), schedule_, now);
   for (const std::string& name : schedule_.checks.take_due(now)) schedule_.mark_dirty(name);
   platform_->before_plans(now);
@@ -168,7 +173,8 @@ std::optional<Time> Controller::turn(Time now) {
   polls_.ask_due(now);
   journal_.flush();
 
-  return earliest({schedule_.checks.next(), polls_.next(), digests_.next(), platform_->next(), campaigns_.next()});
+  return earliest(
+      {schedule_.checks.next(), polls_.next(), digests_.next(), platform_->next(), campaigns_.next(), drills_.next()});
 }
 
 void Controller::changed(const std::string& cluster_name, Time now) {
@@ -252,6 +258,7 @@ reconcile::Plan Controller::plan_of(const reconcile::Input& input) const {
 bool Controller::reconcile_once(const std::string& name, Time now) {
   const state::Cluster* cluster = journal_.state().find_cluster(name);
   if (cluster == nullptr || journal_.backlog() > kBacklogMax) return false;
+  drills_.notice(*cluster, now);
   // A wait may have become too long since the last event.
   const Result<bool> has_begun = start_queued(*cluster, now);
   if (has_begun.value_or(false)) return true;

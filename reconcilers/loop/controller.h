@@ -43,6 +43,7 @@
 #include "reconcilers/loop/parts/conditions.h"
 #include "reconcilers/loop/parts/copies.h"
 #include "reconcilers/loop/parts/digests.h"
+#include "reconcilers/loop/parts/drills.h"
 #include "reconcilers/loop/parts/effects.h"
 #include "reconcilers/loop/parts/elasticsearch_requests.h"
 #include "reconcilers/loop/parts/failures.h"
@@ -151,6 +152,7 @@ class Controller {
   Effects effects_;
   Digests digests_;
   Campaigns campaigns_;
+  Drills drills_;
 };
 
 }  // namespace esaas::loop

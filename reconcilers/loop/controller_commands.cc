@@ -7,10 +7,10 @@
 #include "core/events/event.pb.h"
 #include "core/model/ids.h"
 #include "core/model/request.h"
+#include "reconcilers/fleet/preview/preview.h"
 #include "reconcilers/loop/admission.h"
 #include "reconcilers/loop/controller.h"
 #include "reconcilers/loop/working_on.h"
-#include "reconcilers/nodes/restarts/upgrade_obstacles.h"
 #include "reconcilers/reconcile.h"
 
 namespace esaas::loop {
@@ -115,10 +115,12 @@ Front::Trials Controller::try_each(const std::vector<Submission>& operations, Ti
     if (!trial) continue;
     const event::Event& requested = trial->events.front();
     const model::Request& request = requested.operation_requested().request();
-    const reconcile::Observation* seen = request.has_upgrade() ? polls_.newest(requested.cluster()) : nullptr;
-    if (seen != nullptr)
-      trial->obstacles =
-          reconcile::upgrade_obstacles(*state().find_cluster(requested.cluster()), *seen, request.upgrade().version());
+    const reconcile::Observation* seen = polls_.newest(requested.cluster());
+    if (seen == nullptr || seen->health.status() == model::HEALTH_STATUS_UNKNOWN) continue;
+    if (!reconcile::questions_for(*state().find_cluster(requested.cluster()), {&request, 1}, nullptr)) continue;
+    auto copy = std::make_shared<reconcile::Observation>(*seen);
+    copy->asked = {};  // those were the planner's questions
+    trial->seen = std::move(copy);
   }
   return trials;
 }

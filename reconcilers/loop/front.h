@@ -66,7 +66,7 @@ struct Preview {
 /// An operation that was decided and not logged.
 struct Trial {
   std::vector<event::Event> events;
-  std::vector<std::string> obstacles = {};  ///< to an upgrade, by the cluster's last answer
+  std::shared_ptr<const reconcile::Observation> seen = {};  ///< the cluster's last answer, if a preview needs one
 };
 
 /// A consistent picture at one durable seq. Cheap to copy; immutable.
@@ -108,6 +108,8 @@ struct PlatformState {
   bool is_default = false;
   bool connected = false;
   std::string problem = {};  ///< in its own or the network's words, which may name addresses
+  bool has_snapshot_folder = true;
+  std::vector<std::string> reaches = {};  ///< the other platforms that its clusters can move to
 };
 
 /// Liveness for /readyz and /metrics.

@@ -31,7 +31,7 @@ const event::Event& Sequencer::sequence(event::Event event, Time now) {
   event.set_time_at_us(sets_clock ? to_us(now) : std::max(to_us(now), state_.head.time_at_us()));
   event.set_leader_term(event.has_controller_started() ? event.controller_started().term() : state_.head.leader_term());
   event.set_schema_version(event::kSchemaVersion);
-  event.set_min_reader_version(event::kSchemaVersion);
+  event.set_min_reader_version(event::reader_needed_for(event));
   event::make_storable(event);
   const Result<void> passed = gate::check(state_, event.cluster(), event);
   ESAAS_ASSERT(passed.has_value(), passed ? "" : passed.error().detail);

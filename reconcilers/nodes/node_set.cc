@@ -1,6 +1,7 @@
 #include "reconcilers/nodes/node_set.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "core/events/event.pb.h"
 #include "core/gate/warrants.h"
@@ -62,14 +63,37 @@ void add_missing(const state::Cluster& cluster, int index, std::uint32_t missing
   draft.act(action::kAddNodes, std::move(events));
 }
 
-void let_surplus_go(const state::Cluster& cluster, const model::NodeGroup& group, std::uint32_t surplus, Draft& draft) {
+/// Whether a group that shares a role with this one lacks a node that has joined.
+bool awaits_successors(const state::Cluster& cluster, const model::NodeGroup& removed) {
+  const auto roles = [](const model::NodeGroup& group) {
+    return std::pair(state::is_master_eligible(group), state::holds_data(group));
+  };
+  const auto [votes, has_data] = roles(removed);
+  for (const model::NodeGroup& group : cluster.spec().node_groups()) {
+    const bool takes_over = roles(group) == roles(removed) || (votes && state::is_master_eligible(group)) ||
+                            (has_data && state::holds_data(group));
+    if (state::is_companion(group) || !takes_over) continue;
+    const auto joined = std::ranges::count_if(
+        cluster.nodes(), [&](const Node& node) { return counts(cluster, group, node) && node.ever_joined(); });
+    if (std::cmp_less(joined, group.count())) return true;
+  }
+  return false;
+}
+
+/// False: all have to stay for now. A removal also begins when the addition before it is stuck, and must not shrink the
+/// cluster to its last master then. The hold of the missing node says what to do.
+bool let_surplus_go(const state::Cluster& cluster, const model::NodeGroup& group, std::uint32_t surplus, Draft& draft) {
+  const bool members_stay = group.removed() && awaits_successors(cluster, group);
   std::vector<event::Event> events;
   for (const Node* node : first_to_leave(cluster, group, surplus)) {
+    if (members_stay && node->ever_joined()) continue;
     const bool is_released = state::is_proxy(group) && state::is_elsewhere(cluster, *node);
     events.push_back(removal_began(*node, is_released ? "The proxies on other platforms are released."
                                                       : "Group " + group.name() + " is being scaled down."));
   }
+  if (events.empty()) return false;
   draft.act(action::kRemoveNodes, std::move(events));
+  return true;
 }
 
 /// The quorum may have been raised for it just before the old one stopped. Then the others need its vote.
@@ -244,14 +268,16 @@ bool resize_empty_nodes(const View& view, Draft& draft) {
   for (const Node& node : cluster.nodes()) {
     if (node.removing() || node.has_kept_volume() || !is_stopped(node)) continue;
     const model::NodeGroup* group = state::find_group(cluster.spec(), node.group());
-    if (group == nullptr || (equal(node.resources(), group->resources()) && !is_given_up(node))) continue;
+    if (group == nullptr) continue;
+    const bool must_move = is_given_up(node) || node.place().has_outdated();
+    if (equal(node.resources(), group->resources()) && !must_move) continue;
     if (!has_place(node)) {
       event::Event event;
       event.mutable_node_resized()->set_node(node.name());
       *event.mutable_node_resized()->mutable_resources() = group->resources();
       draft.act(action::kResizeNode, std::move(event));
       is_busy = true;
-    } else if (node.attempt() == 0 && !node.ever_joined() && (is_given_up(node) || !view.has_formed())) {
+    } else if (node.attempt() == 0 && !node.ever_joined() && (must_move || !view.has_formed())) {
       release_place(view, draft, node, gate::without_data("The node was never started."));
       is_busy = true;
     }
@@ -271,14 +297,14 @@ void reconcile_node_set(const View& view, Draft& draft) {
     const auto present = static_cast<std::uint32_t>(
         std::ranges::count_if(cluster.nodes(), [&](const Node& node) { return counts(cluster, group, node); }));
     if (present == group.count()) continue;
-    settled = false;
     if (view.is_paused()) {
       hold_paused(view, draft);
     } else if (present < group.count()) {
       add_missing(cluster, index, group.count() - present, draft);
-    } else {
-      let_surplus_go(cluster, group, present - group.count(), draft);
+    } else if (!let_surplus_go(cluster, group, present - group.count(), draft)) {
+      continue;
     }
+    settled = false;
   }
   if (!settled || (!view.is_paused() && resize_empty_nodes(view, draft))) return;
   // Until a node has joined with its kept volume, nothing replaces it.

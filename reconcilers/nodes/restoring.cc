@@ -87,6 +87,7 @@ std::optional<PlannedPlace> place_on_volume(const View& view, Draft& draft, cons
   model::Place place = place_on(view.cluster(), *own->offer, size, {.mib = disk_mib});
   place.set_volume_id(kept.name());
   if (before.has_disk_source()) *place.mutable_disk_source() = before.disk_source();
+  if (before.has_outdated()) *place.mutable_outdated() = before.outdated();
   // Clients know a proxy by its port.
   if (has_port(*own->offer, before.http_port()) && has_port(*own->offer, before.transport_port())) {
     place.set_http_port(before.http_port());

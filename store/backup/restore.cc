@@ -109,7 +109,7 @@ Result<std::uint64_t> note_restored(DurableLog& log, const std::string& source, 
   event.set_wall_at_us(to_us(now));
   event.set_leader_term(last.leader_term());
   event.set_schema_version(event::kSchemaVersion);
-  event.set_min_reader_version(event::kReaderVersion);
+  event.set_min_reader_version(event::reader_needed_for(event));
   event.mutable_actor()->set_kind(event::ACTOR_KIND_USER);
   event.mutable_actor()->set_name(to_valid_utf8(who));
   event.mutable_actor()->set_address("local");

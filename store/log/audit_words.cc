@@ -86,8 +86,8 @@ void add_payload(const google::protobuf::Message& payload, WordSet& words) {
 }  // namespace
 
 void add_words_of_action(const event::Event& event, WordSet& words) {
-  for (const std::string* text : {&event.actor().name(), &event.actor().address(), &event.actor().url(),
-                                  &event.tenant(), &event.cluster(), &event.operation_id()}) {
+  for (const std::string* text : {&event.actor().name(), &event.actor().via(), &event.actor().address(),
+                                  &event.actor().url(), &event.tenant(), &event.cluster(), &event.operation_id()}) {
     words.add_words_of(*text);
   }
   words.add_words_of(action_of(event));

@@ -15,7 +15,7 @@ constexpr std::array kMeteringPayloads{
     event::Event::kTaskLaunchIntended, event::Event::kTaskAdopted,    event::Event::kTaskStatusChanged,
     event::Event::kClusterDeleted,     event::Event::kClusterCreated, event::Event::kNodeGroupAdded,
     event::Event::kKeptBegan,          event::Event::kKeptPurged,     event::Event::kClusterDeletionDeferred,
-    event::Event::kClusterUndeleted,   event::Event::kPlaceScheduled};
+    event::Event::kClusterUndeleted,   event::Event::kPlaceScheduled, event::Event::kNodeGroupResized};
 
 }  // namespace
 

@@ -39,6 +39,8 @@ void for_each_index_entry(const event::Event& event, WordSet& words, Sink&& sink
     if (!event.cluster().empty()) own(IndexKind::kClusterAudit, event.cluster());
     if (!event.tenant().empty()) own(IndexKind::kTenantAudit, event.tenant());
     if (!event.actor().name().empty()) own(IndexKind::kUserAudit, event.actor().name());
+    // Older events have this as their actor's name.
+    if (event.actor().has_via()) own(IndexKind::kUserAudit, "(" + event.actor().via() + ")");
     own(IndexKind::kActionAudit, action_of(event));
     if (const auto outcome = outcome_at_once(event); !outcome.empty()) own(IndexKind::kOutcomeAtOnce, outcome);
     words.clear();

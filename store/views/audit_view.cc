@@ -206,7 +206,8 @@ Result<bool> AuditView::matches(const AuditQuery& query, const AuditEntry& entry
   const auto is_wanted = [](std::string_view wanted, std::string_view value) {
     return wanted.empty() || wanted == value;
   };
-  const bool is_user = is_wanted(query.user, entry.user) || std::ranges::count(query.other_users, entry.user) > 0;
+  const bool is_user = is_wanted(query.user, entry.user) || std::ranges::count(query.other_users, entry.user) > 0 ||
+                       (!entry.via.empty() && query.user == "(" + entry.via + ")");
   if (!is_user || !is_wanted(query.tenant, entry.tenant) || !is_wanted(query.cluster, entry.cluster) ||
       !is_wanted(query.action, entry.action) || !is_wanted(query.outcome, entry.outcome)) {
     return false;
@@ -254,6 +255,7 @@ AuditEntry audit_entry_of(const event::Event& event) {
   entry.seq = event.seq();
   entry.at_us = event.time_at_us();
   entry.user = event.actor().name();
+  entry.via = event.actor().via();
   entry.address = event.actor().address();
   entry.action = action_of(event);
   entry.tenant = event.tenant();

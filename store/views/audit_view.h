@@ -55,6 +55,7 @@ struct AuditEntry {
                                     ///< refused, or rejected for its token
   std::string detail;               ///< why it failed, was refused or was cancelled
   std::int64_t finished_at_us = 0;  ///< 0 while it is open
+  std::string via = {};             ///< the campaign or drill that asked for the user
 
   friend bool operator==(const AuditEntry&, const AuditEntry&) = default;
 };

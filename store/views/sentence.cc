@@ -137,10 +137,12 @@ std::string say(const event::ClusterCreated& e) {
   return "Cluster " + e.name() + " was created with " + model::engine_title(e.spec().version()) + ".";
 }
 std::string say(const event::NodeGroupScaled& e) {
+  if (e.removed()) return "Group " + e.group() + " was removed.";
   return "Group " + e.group() + " should have " + count(e.count_after(), "node") + " instead of " +
          to_string(e.count_before()) + ".";
 }
 std::string say(const event::NodeGroupResized& e) {
+  if (e.has_placement()) return "Group " + e.group() + " has another disk type or other constraints.";
   return "Nodes of group " + e.group() + " should have " + size_of(e.after()) + ".";
 }
 std::string say(const event::ClusterSuspended&) {

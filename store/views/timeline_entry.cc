@@ -42,7 +42,6 @@ constexpr auto kRequestWords = std::to_array<std::pair<std::string_view, std::st
     {"switch_over", "switch to this cluster"},
     {"release", "stop following"},
     {"undelete", "undelete the cluster"},
-    {"protect", "set the protection from deletion"},
     {"restore_kept", "restore kept data"},
     {"purge_kept", "purge kept data"},
 });
@@ -211,9 +210,36 @@ Entry in_usual_words(const Event& event) {
   }
 }
 
+/// "a=1, b=2, …". A removed setting has no value.
+std::string assignments(const auto&... lists) {
+  constexpr std::size_t kBytesMax = 200;
+  std::string text;
+  for (const auto* list : {&lists...}) {
+    for (const auto& one : *list) {
+      if (!text.empty()) text += ", ";
+      if (text.size() + one.key().size() + one.value().size() > kBytesMax) return text + one.key() + "=…";
+      text += one.key() + "=" + one.value();
+    }
+  }
+  return text;
+}
+
+std::string values_of(const model::Request& request) {
+  if (request.has_settings()) return assignments(request.settings().persistent(), request.settings().transient());
+  if (request.has_configure()) return assignments(request.configure().settings());
+  if (request.has_label()) return assignments(request.label().labels());
+  return request.has_replicas() ? std::to_string(request.replicas().replicas()) : "";
+}
+
 }  // namespace
 
 std::string request_in_words(const model::Request& request) {
+  if (request.has_protect())
+    return request.protect().enabled() ? "set the protection from deletion" : "remove the protection from deletion";
+  if (request.scale().has_add()) return "add group " + request.scale().group();
+  if (request.scale().remove()) return "remove group " + request.scale().group();
+  if (request.resize().has_placement())
+    return "change the disk type or constraints of group " + request.resize().group();
   if (request.has_scale()) {
     const std::uint32_t count = request.scale().count();
     return fmt::format("scale group {} to {} node{}", request.scale().group(), count, count == 1 ? "" : "s");
@@ -236,7 +262,8 @@ std::string request_in_words(const model::Request& request) {
   }
   std::string kind(model::kind_of(request));
   const auto* known = std::ranges::find(kRequestWords, kind, [](const auto& words) { return words.first; });
-  if (known != kRequestWords.end()) return std::string(known->second);
+  const std::string values = values_of(request);
+  if (known != kRequestWords.end()) return std::string(known->second) + (values.empty() ? "" : " (" + values + ")");
   std::ranges::replace(kind, '_', ' ');
   return kind;
 }
@@ -248,7 +275,7 @@ std::optional<TimelineEntry> timeline_entry(const Event& event) {
   entry->seq = event.seq();
   const std::int64_t ended_at_us = event.task_status_changed().ended_at_us();
   entry->at_us = ended_at_us != 0 ? ended_at_us : event.time_at_us();
-  if (event.actor().kind() == event::ACTOR_KIND_USER) entry->user = event.actor().name();
+  if (event.actor().kind() == event::ACTOR_KIND_USER || event.actor().has_via()) entry->user = event.actor().name();
   entry->operation_id = event.operation_id();
   return entry;
 }

@@ -119,6 +119,13 @@ Change of_whole(std::string thing, const auto& payload) {
   return change;
 }
 
+Change of_placement(const event::NodeGroupResized& payload) {
+  Change change = of_whole(model::placement_of_group(payload.group()), payload.placement());
+  change.group = payload.group();
+  change.placement_before = payload.placement().before();
+  return change;
+}
+
 Change of_policies(const event::PoliciesChanged& payload) {
   Change change = of_whole("policies", payload);
   change.policies_before = payload.before();
@@ -166,7 +173,11 @@ std::vector<Change> changes_of(const event::Event& event) {
       break;
     }
     case event::Event::kCompanionChanged: changes.push_back(of_definition(event.companion_changed())); break;
-    case event::Event::kNodeGroupResized: changes.push_back(of_size(event.node_group_resized())); break;
+    case event::Event::kNodeGroupResized: {
+      const auto& resized = event.node_group_resized();
+      changes.push_back(resized.has_placement() ? of_placement(resized) : of_size(resized));
+      break;
+    }
     case event::Event::kNodeGroupConfigured: add_settings(event.node_group_configured(), changes); break;
     case event::Event::kClusterVersionChanged:
       changes.push_back(of_name(model::kVersion, event.cluster_version_changed()));

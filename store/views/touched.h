@@ -24,6 +24,7 @@ struct Change {
   std::optional<std::string> value_before;
   std::uint32_t count_before = 0;
   std::optional<model::Resources> size_before;
+  std::optional<model::Placement> placement_before;
   std::optional<model::Plugin> plugin_before;
   std::optional<model::Policies> policies_before;
   bool had_policies = false;  ///< of its own; else those of its tenant counted

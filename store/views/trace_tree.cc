@@ -18,6 +18,7 @@ using Facts = std::vector<std::pair<std::string, std::string>>;
 constexpr std::size_t kFactBytesMax = 512;
 
 std::string actor_name(const event::Actor& actor) {
+  if (actor.has_via()) return "user " + actor.name() + ", by " + actor.via();
   switch (actor.kind()) {
     case event::ACTOR_KIND_USER: return "user " + actor.name();
     case event::ACTOR_KIND_CONTROLLER: return "controller";

@@ -4,6 +4,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 
 #include "core/base/time.h"
 #include "core/events/visit.h"
@@ -19,10 +20,11 @@ namespace {
 constexpr std::size_t kChainMax = 200;
 
 /// What is open in the trace may have been ended by an event of no operation, or of the next one.
-Result<void> look_on(const EventLog& log, const std::string& cluster, std::uint64_t after_seq, TraceTree& tree) {
+Result<void> look_on(const EventLog& log, const std::string& cluster, std::uint64_t after_seq, TraceTree& tree,
+                     std::size_t events_max = kTraceScanMax) {
   if (cluster.empty()) return {};
   IndexWalk walk(log, {.kind = IndexKind::kCluster, .value = cluster, .from_seq = after_seq + 1});
-  for (std::size_t scanned = 0; scanned < kTraceScanMax && tree.has_open_spans(); ++scanned) {
+  for (std::size_t scanned = 0; scanned < events_max && tree.has_open_spans(); ++scanned) {
     ESAAS_TRY(const event::Event* event, walk.next());
     if (event == nullptr) break;
     tree.look_at(*event);
@@ -169,6 +171,7 @@ Result<void> gather(const EventLog& log, const std::string& id, bool is_brief,
 /// With the operations of its steps. Of a large campaign, only those that did not go well are told in full.
 Result<Trace> trace_of_campaign(const EventLog& log, const std::string& id) {
   constexpr std::size_t kToldInFull = 16;
+  constexpr std::size_t kEventsAfterStep = 64;
   std::map<std::uint64_t, event::Event> events;
   ESAAS_CHECK(gather(log, id, false, events));
   if (events.empty()) return fail(ErrorCode::kNotFound, "there is no operation " + id);
@@ -187,6 +190,13 @@ Result<Trace> trace_of_campaign(const EventLog& log, const std::string& id) {
   TraceTree tree;
   for (auto event = events.begin(); event != events.end() && tree.size() < kTraceNodesMax; ++event)
     tree.add(event->second);
+  // A hold ends just after the operation that it held, in an event of no operation.
+  std::set<std::string> held;
+  for (const auto& [seq, event] : events) {
+    if (event.has_hold_began()) held.insert(event.operation_id());
+    if (event.has_operation_finished() && held.contains(event.operation_id()))
+      ESAAS_CHECK(look_on(log, event.cluster(), seq, tree, kEventsAfterStep));
+  }
   Trace trace = tree.finish(log.last_time_at_us());
   trace.operation_id = id;
   trace.truncated = events.size() > kTraceNodesMax;

@@ -7,6 +7,7 @@
 #include <set>
 
 #include "core/commands/companions.h"
+#include "core/commands/groups.h"
 #include "core/commands/kinds.h"
 #include "core/commands/validate.h"
 #include "core/model/engine.h"
@@ -200,19 +201,31 @@ Result<void> check_open(const state::Operation& operation, const Changes& all, c
 
 // ---- The requests ----
 
-Request inverse_of_nodes(const Changes& all) {
-  Request request;
-  const Change* count = nullptr;
-  const Change* size = nullptr;
-  for (const Change& change : all) (change.size_before ? size : count) = &change;
-  if (size == nullptr) {
-    request.mutable_scale()->set_group(count->group);
-    request.mutable_scale()->set_count(count->count_before);
-    return request;
+Request inverse_of_nodes(const Request& asked, const Changes& all, const state::Cluster& cluster,
+                         const std::string& confirm) {
+  model::ResizeNodeGroup resize;
+  resize.set_group(all.front().group);
+  for (const Change& change : all) {
+    if (change.size_before) {
+      *resize.mutable_resources() = *change.size_before;
+    } else if (change.placement_before) {
+      *resize.mutable_placement() = *change.placement_before;
+    } else {
+      resize.set_count(change.count_before);
+    }
   }
-  request.mutable_resize()->set_group(size->group);
-  *request.mutable_resize()->mutable_resources() = *size->size_before;
-  if (count != nullptr) request.mutable_resize()->set_count(count->count_before);
+  Request request;
+  const model::NodeGroup* group = state::find_group(cluster.spec(), resize.group());
+  if (asked.scale().has_add()) {
+    *request.mutable_scale() = command::removal_of(resize.group(), confirm);
+  } else if (asked.scale().remove() && group != nullptr) {
+    *request.mutable_scale() = command::addition_of(*group, resize.count());
+  } else if (resize.has_resources() || resize.has_placement()) {
+    *request.mutable_resize() = std::move(resize);
+  } else {
+    request.mutable_scale()->set_group(resize.group());
+    request.mutable_scale()->set_count(resize.count());
+  }
   return request;
 }
 
@@ -430,7 +443,7 @@ Result<std::vector<Request>> inverse_of(const state::Operation& operation, const
   if (!kind) return refuse("there is no inverse", "has_an_inverse");
   switch (*kind) {
     case Kind::kScale:
-    case Kind::kResize: return std::vector{inverse_of_nodes(all)};
+    case Kind::kResize: return std::vector{inverse_of_nodes(asked, all, cluster, confirm)};
     case Kind::kConfigure: return std::vector{inverse_of_configuration(all)};
     case Kind::kInstallPlugin:
     case Kind::kRemovePlugin: return std::vector{inverse_of_plugin(all.front())};
@@ -474,7 +487,7 @@ std::string told(const Change& change) {
   }
   std::string text = "The " + change.thing;
   if (change.size_before) return text + " becomes " + model::text_of(*change.size_before) + " again.";
-  if (change.policies_before || change.access_before || change.definition_before)
+  if (change.policies_before || change.access_before || change.definition_before || change.placement_before)
     return text + " returns to its previous value.";
   if (change.thing.starts_with("plugin ")) {
     return text + (change.plugin_before ? " is installed as it was before." : " is removed again.");

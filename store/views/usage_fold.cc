@@ -73,7 +73,14 @@ void UsageFold::apply(const event::Event& event, std::vector<UsageInterval>& clo
   }
   // What comes late about a node that is gone opens nothing.
   const auto meter = cluster->second.nodes.find(key.node);
-  if (meter != cluster->second.nodes.end()) apply_to_node(key, meter->second, event, closed);
+  if (meter == cluster->second.nodes.end()) return;
+  apply_to_node(key, meter->second, event, closed);
+  if (!event.has_place_intended()) return;
+  // A volume keeps the type that its group had when it was made.
+  const model::Place& place = event.place_intended().place();
+  const auto group = cluster->second.groups.find(key.node.substr(0, key.node.rfind('-')));
+  if (group != cluster->second.groups.end())
+    meter->second.group.disk_type = place.has_outdated() ? place.outdated().disk_type() : group->second.disk_type;
 }
 
 /// False: the event is not about a whole cluster.
@@ -102,6 +109,10 @@ bool UsageFold::apply_to_cluster(const event::Event& event, std::vector<UsageInt
     if (cluster == clusters_.end()) return true;
     const auto& group = event.node_group_added().group();
     cluster->second.groups[group.name()] = facts_of(group);
+  } else if (const auto& resized = event.node_group_resized(); resized.has_placement()) {
+    const auto cluster = clusters_.find(event.cluster());
+    if (cluster == clusters_.end()) return true;
+    cluster->second.groups[resized.group()].disk_type = resized.placement().after().disk_type();
   } else {
     return false;
   }

@@ -44,6 +44,12 @@ Result<const std::string*> UserNames::of(const std::string& user) {
   return &known->second;
 }
 
+Result<std::string> UserNames::of(const AuditEntry& entry) {
+  ESAAS_TRY(const std::string* name, of(entry.user));
+  if (entry.via.empty()) return *name;
+  return entry.user.empty() ? entry.via : (name->empty() ? entry.user : *name) + ", by " + entry.via;
+}
+
 Result<void> UserNames::add_to(Trace& trace) {
   for (TraceNode& node : trace.nodes) {
     ESAAS_TRY(const std::string* name, of(node.user));

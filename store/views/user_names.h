@@ -10,6 +10,7 @@
 #include "core/base/result.h"
 #include "core/state/state.pb.h"
 #include "store/log/event_log.h"
+#include "store/views/audit_view.h"
 #include "store/views/trace_view.h"
 
 namespace esaas::store {
@@ -24,6 +25,8 @@ class UserNames {
 
   /// Empty: it was given none. The reference lives as long as this.
   Result<const std::string*> of(const std::string& user);
+  /// "olga, by campaign-7" where the controller has acted for the user.
+  Result<std::string> of(const AuditEntry& entry);
   Result<void> add_to(Trace& trace);
 
  private:

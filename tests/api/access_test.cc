@@ -243,6 +243,7 @@ std::string good_body(const Route& route) {
   if (route.verb == http::Verb::kGet) return {};
   if (route.verb == http::Verb::kPut && route.path.ends_with("{alert}")) return R"({"for_s":60,"reason":"x"})";
   if (route.verb == http::Verb::kPut && route.path.ends_with("{group}")) return R"({"policy":{}})";
+  if (route.verb == http::Verb::kPut && route.path.ends_with("{person}")) return "{}";
   if (route.path.ends_with("{campaign}/override")) return R"({"reason":"x"})";
   for (const auto& [end, body] : bodies) {
     if (route.path.ends_with(end)) return body;

@@ -8,8 +8,8 @@
 
 #include "api/cli/output.h"
 #include "api/cli/yaml_text.h"
-#include "core/definition/outcome.h"
 #include "tests/api/cli_files.h"
+#include "tests/api/whole_cluster.h"
 
 namespace esaas::api::cli {
 namespace {
@@ -42,13 +42,7 @@ class CliDefinition : public CliFiles {
     ASSERT_EQ(created.code, kSuccess) << created.err;
     settle();
   }
-  void settle() {
-    for (std::vector<std::string> open;
-         !(open = definition::open_operations_of(*api_.front.cluster("search"))).empty();) {
-      api_.finish("search", open.front(), model::OPERATION_STATUS_SUCCEEDED);
-      api_.front.begin_next("search");
-    }
-  }
+  void settle() { finish_open_operations(api_); }
   Ran edit(const std::string& editor) {
     ::unsetenv("VISUAL");                    // NOLINT(concurrency-mt-unsafe): the server reads no variables
     ::setenv("EDITOR", editor.c_str(), 1);   // NOLINT(concurrency-mt-unsafe)
@@ -80,7 +74,7 @@ TEST_F(CliDefinition, ASectionChangesOnlyWhatItNames) {
   const Ran changed = apply(
       "name: search\nproxies: {count: 3}\ncompanions: [{name: stats, count: 2}]\nautoscaling: {data: {count_max: 9}}");
   ASSERT_EQ(changed.code, kSuccess) << changed.err;
-  EXPECT_THAT(changed.out, HasSubstr("autoscaling of data is changed: count_max 9, now 6\n"));
+  EXPECT_THAT(changed.out, HasSubstr("autoscaling of data is changed: count_max from 6 to 9\n"));
   const Ran repeated =
       apply("name: search\ncompanions: [{name: stats, count: 2}]", {"--yes", "--wait", "--timeout", "0"});
   EXPECT_THAT(repeated.err, testing::StartsWith("No differences.\nsearch: op-"));
@@ -92,7 +86,8 @@ TEST_F(CliDefinition, ASectionChangesOnlyWhatItNames) {
     EXPECT_THAT(shown(), HasSubstr(part));
   EXPECT_EQ(apply("name: search\nproxies:\nkibana:\n").err, "No differences.\n");
   EXPECT_THAT(apply("name: search\nlabels:\nautoscaling: {data: {cpu_percent: ~, disk_percent: 80}}").out,
-              testing::AllOf(HasSubstr("labels: cost= (now 007) team= (now web)"), HasSubstr("cpu_percent -, now 70")));
+              testing::AllOf(HasSubstr("labels: cost from 007 to none; team from web to none"),
+                             HasSubstr("cpu_percent from 70 to none")));
   const Ran removed = apply("name: search\nproxies: {count: 0}\ncompanions: []\nautoscaling: {}");
   ASSERT_EQ(removed.code, kSuccess) << removed.err;
   settle();

@@ -39,6 +39,8 @@ TEST(YamlText, IsTheValueThatItStandsFor) {
 
 TEST(YamlText, NamesWhatIsWrongAndWhere) {
   EXPECT_THAT(as_json("a: 1\na: 2\n"), HasSubstr("line 2, column 1: \"a\" is given twice"));
+  EXPECT_THAT(as_json("a:\n\tb: 1\n"), HasSubstr("indented with tabs"));
+  EXPECT_THAT(as_json("a:\u00a0x\nb: 1\n"), HasSubstr("no-break spaces"));
   EXPECT_THAT(as_json("a: [1, 2\n"), HasSubstr("line "));
   EXPECT_THAT(as_json("name: caf\xe9\n"), HasSubstr("UTF-8"));
   EXPECT_THAT(as_json(std::string(40, '[') + std::string(40, ']')), HasSubstr("32 levels"));
@@ -135,8 +137,8 @@ TEST_F(CliFiles, ApplyCreatesShowsWhatDiffersAndChangesOnlyThat) {
 
   const Ran scaled = apply(with(with(kClusters, "count: 3", "count: 4"), "team: web", "team: maps"), {"--dry-run"});
   EXPECT_EQ(scaled.code, kSuccess) << scaled.err;
-  EXPECT_THAT(scaled.out, HasSubstr("search: data: 4 nodes, now 3\n"));
-  EXPECT_THAT(scaled.out, HasSubstr("search: labels: team=maps (now web)\n"));
+  EXPECT_THAT(scaled.out, HasSubstr("search: data: count from 3 to 4\n"));
+  EXPECT_THAT(scaled.out, HasSubstr("search: labels: team from web to maps\n"));
   const Ran asked = apply(with(kClusters, "count: 3", "count: 4"));
   EXPECT_EQ(asked.code, kSuccess) << asked.err;
   EXPECT_THAT(esaas({"--json", "operation", "list"}).out, HasSubstr(R"("scale":{"group":"data","count":4})"));
@@ -148,7 +150,7 @@ TEST_F(CliFiles, ApplyRefusesWhatNoOperationChangesAndSendsNothing) {
   for (const auto& [from, to, why] :
        {std::array<const char*, 3>{"tenant: shop", "tenant: other", "belongs to tenant shop"},
         {"[master, data]", "[data]", "cannot be changed after creation"},
-        {"name: data", "name: more", "a group cannot be added"},
+        {"name: data", "name: more", "confirm"},
         {"count: 3", "cuont: 3", "count"}}) {
     const Ran refused = apply(with(kClusters, from, to));
     EXPECT_EQ(refused.code, kRefused) << to;

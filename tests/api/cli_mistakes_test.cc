@@ -45,7 +45,7 @@ spec:
         indices:
           cache: []
           good: 1
-    - {name: more, roles: [data], count: 1}
+    - {name: more, roles: [data]}
 )";
 
 TEST_F(CliFiles, ApplyAndCreateListEveryMistakeOfACluster) {

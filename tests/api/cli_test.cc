@@ -264,7 +264,7 @@ TEST_F(Cli, DryRunPrintsWhatWouldHappen) {
   const auto seq = api_.front.log.last_seq();
   const auto ran = esaas({"cluster", "label", "search", "a=b", "--dry-run"});
   EXPECT_EQ(ran.code, kSuccess) << ran.err;
-  EXPECT_THAT(ran.out, HasSubstr("would be logged:\n  Requested: set labels.\n"));
+  EXPECT_THAT(ran.out, HasSubstr("would be logged:\n  Requested: set labels (a=b).\n"));
   EXPECT_EQ(api_.front.log.last_seq(), seq);
 }
 

@@ -11,8 +11,7 @@
 #include "core/base/json_reading.h"
 #include "core/base/proto_json.h"
 #include "core/definition/merging.h"
-#include "core/definition/outcome.h"
-#include "tests/api/test_api.h"
+#include "tests/api/whole_cluster.h"
 
 namespace esaas::api {
 namespace {
@@ -23,29 +22,6 @@ using testing::HasSubstr;
 using testing::IsEmpty;
 
 constexpr const char* kPath = "/v1/clusters/search/definition";
-
-/// Every part that a cluster without security can have, with most defaults left out.
-constexpr const char* kEverything = R"({
-  "tenant": "shop", "labels": {"team": "web", "stage": "prod"}, "is_protected": true,
-  "spec": {
-    "version": "2.3.3", "security": false,
-    "node_groups": {
-      "master": {"roles": ["master"], "count": 3, "resources": {"cpus_milli": 500, "mem_mib": 512, "disk_mib": 1024}},
-      "data": {"roles": ["data"], "count": 3, "resources": {"cpus_milli": 500, "mem_mib": 512, "disk_mib": 1024},
-               "constraints": [{"attribute": "rack", "operator": "group_by"}],
-               "settings": {"indices.fielddata.cache.size": "20%", "some.flag": "true"}}},
-    "plugins": {"analysis-icu": {}},
-    "policies": {"replicas_min": 1, "snapshots": {"repository": "nightly", "every_s": 86400, "keep": 90}}},
-  "proxies": {"count": 2, "access": {"allowed": ["10.0.0.0/8"], "users": {"app": {"password": "planted-password"}},
-                                    "limits": {"users": {"app": {"requests_per_s": 50}}}}},
-  "content": {"template/logs": {"template": "logs-*", "settings": {"number_of_shards": 2}}},
-  "lifecycle": {"logs": {"merge_after_s": 86400}, "traces": {"merge_after_s": 3600}},
-  "lifecycle_order": ["traces", "logs"],
-  "windows": {"items": [{"from": "02:00", "until": "04:00"}], "time_zone": "Asia/Shanghai"},
-  "kibana": {"version": "4.5.4"},
-  "companions": {"stats": {"kind": "exporter"}},
-  "autoscaling": {"data": {"count_min": 3, "count_max": 6, "cpu_percent": 70,
-                           "quiet_hours": [{"from": "22:00", "until": "06:00"}]}}})";
 
 std::vector<std::string> steps_of(const TestResponse& response) {
   const json::object answer = response.json();
@@ -61,23 +37,7 @@ class DefinitionRoutes : public testing::Test {
     ASSERT_EQ(created.status, 202U) << created.body;
   }
 
-  /// Ends all open operations, with the events that reconcilers add on the way.
-  void settle() {
-    for (std::vector<std::string> open; !(open = definition::open_operations_of(*cluster())).empty();) {
-      const model::Request request = api_.front.operation(open.front())->request();
-      event::Event event;
-      event.set_cluster("search");
-      if (request.has_content())
-        *event.mutable_content_changed()->mutable_after()->mutable_items() = request.content().items();
-      if (request.has_upgrade()) event.mutable_cluster_version_changed()->set_after(request.upgrade().version());
-      if (request.has_set_user()) *event.mutable_cluster_user_changed()->mutable_after() = request.set_user();
-      if (request.has_remove_user())
-        event.mutable_cluster_user_changed()->mutable_before()->set_name(request.remove_user().name());
-      if (event.payload_case() != event::Event::PAYLOAD_NOT_SET) api_.front.append(event);
-      api_.finish("search", open.front(), model::OPERATION_STATUS_SUCCEEDED);
-      api_.front.begin_next("search");
-    }
-  }
+  void settle() { finish_open_operations(api_); }
   std::shared_ptr<const state::Cluster> cluster() { return api_.front.cluster("search"); }
   json::object read() { return client_->request("GET", kPath).json(); }
   std::string etag() { return client_->request("GET", kPath).headers.at("etag"); }
@@ -179,7 +139,7 @@ TEST_F(DefinitionRoutes, NamesARefusedFieldAsItWasSent) {
       {R"({"spec": {"node_groups": {"data": 3}}})", "spec.node_groups.data"},
       {R"({"spec": {"node_groups": {"data": {"settings": {"http.port": 1}}}}})",
        "spec.node_groups.data.settings.http.port"},
-      {R"({"spec": {"node_groups": {"data": null}}})", "spec.node_groups"},
+      {R"({"spec": {"node_groups": {"data": null}}})", "autoscaling.data"},
       {R"({"spec": {"policies": {"snapshots": {"keep": 0}}}})", "spec.policies.snapshots.keep"},
       {R"({"spec": {"version": "5.6.16"}})", "confirm"},
       {R"({"labels": {"long": ")" + std::string(5'000, 'x') + "\"}}", "labels.long"},
@@ -207,7 +167,7 @@ TEST_F(DefinitionRoutes, ADryRunSaysWhatChangesFromWhatToWhat) {
   const auto answer = patch(R"({"spec": {"node_groups": {"data": {"count": 4}}}, "labels": {"team": "maps"},
       "proxies": {"access": {"users": {"app": null}, "limits": null}}})",
                             "?dry_run=true");
-  EXPECT_THAT(steps_of(answer), ElementsAre("data: 4 nodes, now 3", "labels: team=maps (now web)",
+  EXPECT_THAT(steps_of(answer), ElementsAre("data: count from 3 to 4", "labels: team from web to maps",
                                             HasSubstr("proxies are changed: user app is removed")));
   EXPECT_EQ(answer.json().at("steps").at(0).at("preview").at("nodes").at("added"), 1);
   EXPECT_EQ('"' + text_at(answer.json(), {"etag"}) + '"', etag());
@@ -216,7 +176,7 @@ TEST_F(DefinitionRoutes, ADryRunSaysWhatChangesFromWhatToWhat) {
 
 TEST_F(DefinitionRoutes, AQueuedStepIsPreviewedOnTheClusterThatItWillMeet) {
   const auto answer = patch(R"({"proxies": {"count": 3}})", "?dry_run=true");
-  EXPECT_THAT(steps_of(answer), ElementsAre("proxies are changed: count 3, now 2"));
+  EXPECT_THAT(steps_of(answer), ElementsAre("proxies are changed: count from 2 to 3"));
   EXPECT_THAT(answer.body, testing::Not(HasSubstr("No password is required")));
   EXPECT_FALSE(answer.json().at("earlier_operations").as_array().empty());
 }
@@ -224,12 +184,12 @@ TEST_F(DefinitionRoutes, AQueuedStepIsPreviewedOnTheClusterThatItWillMeet) {
 TEST_F(DefinitionRoutes, NamesEachChangeOfTheOrderOfRules) {
   EXPECT_THAT(
       steps_of(patch(R"({"lifecycle": {"logs": {"merge_after_s": 7200}}, "lifecycle_order": ["logs", "traces"]})")),
-      ElementsAre(testing::EndsWith("order [logs, traces], now [traces, logs]")));
+      ElementsAre(testing::EndsWith("order from [traces, logs] to [logs, traces]")));
 }
 
 TEST_F(DefinitionRoutes, RemovesANestedSetting) {
   EXPECT_THAT(steps_of(patch(R"({"spec": {"node_groups": {"data": {"settings": {"some": {"flag": null}}}}}})")),
-              ElementsAre("data: some.flag= (now true)"));
+              ElementsAre("data: some.flag from true to none"));
 }
 
 TEST_F(DefinitionRoutes, OnlyOneOfTheWritersWithAnETagWins) {
@@ -318,9 +278,10 @@ TEST_F(DefinitionRoutes, SetsUsersAndShowsNoSecret) {
                                          "board": {"role": "reader", "password": "planted-password"}}})");
   EXPECT_THAT(steps_of(added), ElementsAre("user app is added", "user board is added")) << added.body;
   EXPECT_THAT(steps_of(patch(R"({"users": {"app": {"role": "admin"}}})")),
-              ElementsAre("user app is changed: role admin, now writer"));
+              ElementsAre("user app is changed: role from writer to admin"));
   settle();
-  EXPECT_THAT(steps_of(patch(R"({"users": {"app": {"password": "planted-password"}}})")), IsEmpty());
+  EXPECT_THAT(steps_of(patch(R"({"users": {"app": {"password": "planted-password"}, "board": {}}})", "?form=file")),
+              IsEmpty());
   EXPECT_THAT(steps_of(patch(R"({"users": {"app": {"password": "planted-again"}, "board": null}})")),
               ElementsAre("user app is given a new password", "user board is removed"));
   settle();
@@ -338,6 +299,55 @@ TEST_F(DefinitionRoutes, AnotherTenantCannotTakeTheNameOrStoreAPasswordUnderIt) 
   settle();
   const auto next_version = api_.secrets.put(cluster()->spec().access().users(0).secret_id(), "next");
   EXPECT_EQ(next_version, 2U);
+}
+
+TEST_F(DefinitionRoutes, OnlyARequestThatWouldSetAPasswordTellsWhetherItIsThePresentOne) {
+  settle();
+  const auto answer_to = [&](const std::string& password, const char* query) {
+    return patch(R"({"proxies": {"access": {"users": {"app": {"password": ")" + password + "\"}}}}}", query).body;
+  };
+  for (const char* query : {"?dry_run=true", "?form=file&dry_run=true"}) {
+    EXPECT_THAT(answer_to("planted-password", query), HasSubstr("user app gets a new password"));
+    EXPECT_EQ(answer_to("planted-password", query), answer_to("another-password", query));
+  }
+  api_.front.must(command::DeclareFreeze{{.tenant = "shop"}, {}, kTestNow + std::chrono::hours{1}, "sales week"});
+  EXPECT_EQ(answer_to("planted-password", "?form=file"), answer_to("another-password", "?form=file"));
+}
+
+TEST_F(DefinitionRoutes, HonoursIfNoneMatch) {
+  const auto status_of = [&](const char* method, const char* path, const char* body, const std::string& tags) {
+    return client_->request(method, path, body, {{"If-None-Match", tags}}).status;
+  };
+  const std::string tag = etag();
+  EXPECT_EQ(status_of("GET", kPath, "", "\"1\", W/" + tag), 304U);
+  ASSERT_EQ(patch(R"({"labels": {"team": "maps"}})").status, 202U);
+  EXPECT_EQ(status_of("GET", kPath, "", tag), 200U);
+  EXPECT_EQ(status_of("PUT", kPath, kEverything, "*"), 412U);
+  EXPECT_EQ(read().at("labels").at("team"), "maps");
+  const char* other = "/v1/clusters/other/definition";
+  EXPECT_EQ(client_->request("PUT", other, kEverything, {{"If-Match", "*"}}).status, 412U);
+  EXPECT_EQ(status_of("PUT", other, kEverything, "*"), 202U);
+}
+
+TEST_F(DefinitionRoutes, ARehearsalChangesNothing) {
+  settle();
+  const json::object before = read();
+  EXPECT_EQ(patch(R"({"windows": null})", "?rehearse=only").problem_rule(), "rehearsable");
+  EXPECT_EQ(patch(R"({"spec": {"node_groups": {"data": {"settings": {"a.b": 1}}}}})", "?rehearse=only").status, 202U);
+  settle();
+  EXPECT_EQ(read(), before);
+}
+
+TEST_F(DefinitionRoutes, ToAnotherTenantItIsLikeOneThatDoesNotExist) {
+  const auto stranger = api_.connect(api_.make_token(model::TOKEN_ROLE_ADMIN, "other"));
+  const json::object before = read();
+  const std::vector<TestClient::Headers> conditions{{}, {{"If-None-Match", "*"}}, {{"If-Match", etag()}}};
+  for (const TestClient::Headers& headers : conditions) {
+    EXPECT_EQ(stranger->request("GET", kPath, "", headers).status, 404U);
+    for (const char* query : {"", "?dry_run=true", "?form=file"})
+      EXPECT_EQ(stranger->request("PATCH", kPath + std::string(query), R"({"labels": null})", headers).status, 404U);
+  }
+  EXPECT_EQ(read(), before);
 }
 
 TEST_F(DefinitionRoutes, AFreezeRefusesAllOfIt) {
@@ -363,7 +373,7 @@ TEST_F(DefinitionRoutes, AFileDoesNotShrinkWhatItLetsTheAutoscalerGrow) {
   const std::string dry_run = kPath + std::string("?dry_run=true");
   EXPECT_THAT(steps_of(client_->request("PUT", dry_run, json::serialize(whole))), IsEmpty());
   EXPECT_THAT(steps_of(client_->request("PUT", dry_run, json::serialize(whole), {{"If-Match", etag()}})),
-              ElementsAre("data: 3 nodes, now 5"));
+              ElementsAre("data: count from 5 to 3"));
 }
 
 }  // namespace

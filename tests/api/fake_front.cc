@@ -169,6 +169,19 @@ void FakeFront::preview(loop::Submission submission, std::function<void(Result<l
   answer_later([answer = std::move(answer), result = std::move(result)] { answer(result); });
 }
 
+void FakeFront::try_each(std::vector<loop::Submission> operations, std::function<void(Result<Trials>)> answer) {
+  const std::lock_guard lock(mutex_);
+  const auto seen = observation ? std::make_shared<reconcile::Observation>(*observation) : nullptr;
+  if (seen != nullptr) seen->asked = {};
+  Trials trials;
+  for (const loop::Submission& one : operations) {
+    auto events =
+        command::decide(state_, one.command, {.now = kTestNow, .caller = one.caller, .next_seq = state_.seq() + 1});
+    trials.push_back(events ? Result<loop::Trial>({std::move(*events), seen}) : std::unexpected(events.error()));
+  }
+  answer_later([answer = std::move(answer), trials = std::move(trials)] { answer(trials); });
+}
+
 void FakeFront::ledger(std::function<void(Result<reconcile::Ledger>)> answer) {
   const std::lock_guard lock(mutex_);
   Result<reconcile::Ledger> result = fail(ErrorCode::kUnavailable, "there is no master");
@@ -200,6 +213,8 @@ void FakeFront::read_searches(std::string /*cluster*/, std::function<void(Result
 void FakeFront::observe(std::string cluster, reconcile::Questions questions,
                         std::function<void(Result<reconcile::Observation>)> answer) {
   const std::lock_guard lock(mutex_);
+  ++looks;
+  if (slow_clusters.contains(cluster)) return;
   Result<reconcile::Observation> result = fail(ErrorCode::kUnavailable, "no node of cluster " + cluster + " runs");
   if (observation) {
     result = *observation;

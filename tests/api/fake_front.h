@@ -32,6 +32,7 @@ class FakeFront : public loop::Front {
 
   void submit(std::vector<loop::Submission> submissions, Answers answers) override;
   void preview(loop::Submission submission, std::function<void(Result<loop::Preview>)> answer) override;
+  void try_each(std::vector<loop::Submission> operations, std::function<void(Result<Trials>)> answer) override;
   /// Compares with `books`; kUnavailable while there are none.
   void ledger(std::function<void(Result<reconcile::Ledger>)> answer) override;
   /// Answers of `observation` what is asked; kUnavailable while there is none.
@@ -62,6 +63,8 @@ class FakeFront : public loop::Front {
   std::optional<reconcile::MasterBooks> books;
   reconcile::Stock stock;                             ///< comes with the books
   std::optional<reconcile::Observation> observation;  ///< without snapshots of repositories that it does not list
+  std::set<std::string> slow_clusters;                ///< `observe` never answers for these
+  std::atomic<std::size_t> looks = 0;
   es::RequestAnswer engine_answer{200, "{}"};
   loop::EngineRead engine_read;  ///< of the last read_documents
   haproxy::Searches searches;

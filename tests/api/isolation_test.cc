@@ -16,8 +16,6 @@
 #include "reconcilers/fleet/reports/findings.h"
 #include "reconcilers/fleet/reports/service_findings.h"
 #include "reconcilers/runtime/firewall/firewall_table.h"
-#include "reconcilers/runtime/ha/findings.h"
-#include "reconcilers/runtime/jobs/backup_service.h"
 #include "tests/api/fake_front.h"
 
 namespace esaas::api {
@@ -87,13 +85,12 @@ TEST(Findings, NameTheCommandsThatMakeAnOlderClusterSafe) {
           "old", "a", "one", 10,
           "spec { security: true node_groups { name: 'x' settings { key: 'pidfile' value: '/p' } } }")},
       .operations = {}};
-  loop::ControllerStatus status;
-  status.log_writable = status.mesos_connected = true;
   const auto remedies = [&](const reports::Setup& setup) {
     std::vector<std::string> all;
-    for (const reports::Finding& one :
-         reports::findings_of(setup, fleet, status, [](const std::string&) { return true; }))
-      all.push_back(one.remedy);
+    std::vector<reports::Finding> findings;
+    reports::add_setup_findings(setup, fleet, true, [](const std::string&) { return true; }, findings);
+    reports::add_cluster_findings(setup, fleet, findings);
+    for (const reports::Finding& one : findings) all.push_back(one.remedy);
     return all;
   };
   const std::string unset = "esaas cluster configure old --group x pidfile=";
@@ -140,22 +137,6 @@ TEST(Findings, WarnOfAgentsThatCannotRunImagesBehindTheFirewall) {
   EXPECT_THAT(checks(false, true), IsEmpty());
   survey.agents["1"].has_docker = survey.agents["1"].disk_can_be_filled = true;
   EXPECT_THAT(checks(true, true), ElementsAre("shared_disk"));
-}
-
-TEST(Findings, TellOfCertificatesBackupsAndKafka) {
-  std::vector<reports::Finding> findings;
-  const ha::ControllerView standby{.name = "b", .url = {}, .version = {}};
-  reports::add_certificate_finding({.certificate_expires_at = kTestNow + std::chrono::days{31}}, kTestNow, findings);
-  jobs::add_backup_finding({}, findings);
-  ha::add_kafka_findings({standby}, findings);
-  EXPECT_THAT(findings, IsEmpty());
-  reports::add_certificate_finding({.certificate_expires_at = kTestNow + std::chrono::days{29}}, kTestNow, findings);
-  jobs::BackupStatus backups;
-  backups.failed = "nightly";
-  jobs::add_backup_finding(backups, findings);
-  ha::add_kafka_findings(
-      {{.name = "b", .url = {}, .version = {}, .problem = "the topic is shorter", .is_halted = true}}, findings);
-  EXPECT_THAT(checks_of(findings), ElementsAre("certificates", "backups", "kafka", "standby"));
 }
 
 TEST(Gaps, AreWhatAnyTaskOfTheAgentCanExceed) {

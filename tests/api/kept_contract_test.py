@@ -3,41 +3,20 @@ arguments and options (kept/commands.txt), each request with its parameters and 
 (kept/requests.txt). --write notes what ESAAS and OPENAPI have: for a later version whose promises begin then.
 """
 
-import re
-import subprocess
 import sys
 from pathlib import Path
 
+import command_tree
 import yaml
 
 KEPT = Path(__file__).parent / "kept"
 DEPTH_MAX = 8
 
 
-def help_of(binary, words):
-    told = subprocess.run([binary, *words, "--help"], capture_output=True, text=True, timeout=20)
-    assert told.returncode == 0, f"esaas {' '.join(words)} --help: {told.stderr}"
-    return told.stdout
-
-
-def commands(binary, words=()):
-    """A line for each command: its words, its arguments in their order, its options."""
-    text = help_of(binary, words)
-    section, arguments, options, below = "", [], [], []
-    for line in text.splitlines():
-        if line and not line.startswith(" "):
-            section = line
-        elif found := re.match(r"  ([\w-]+)", line):
-            if section.startswith("Positionals"):
-                arguments.append(found[1].upper())
-            elif section.startswith("Subcommands"):
-                below.append(found[1])
-            elif found[1].startswith("-"):
-                options += line.split()[0].split(",")
-    if not below:
-        yield " ".join([*words, *arguments, *sorted(set(options))])
-    for name in below:
-        yield from commands(binary, (*words, name))
+def line_of(page):
+    """A command's words, its arguments in their order, and its options."""
+    options = {name for option in page.options + page.arguments for name in option.names if name.startswith("-")}
+    return " ".join([*page.words, *(one.name.upper() for one in page.arguments), *sorted(options)])
 
 
 class Document:
@@ -84,18 +63,15 @@ class Document:
                         yield from self.bodies(answer, f"{name} {status}")
 
 
-def missing_commands(kept, present):
+def missing_commands(kept, binary):
     """Of a command that has more now nothing is missing; its arguments stay in their places."""
-    by_words = {}
-    for line in present:
-        words = line.split()
-        by_words[tuple(word for word in words if word == word.lower() and not word.startswith("-"))] = words
     for line in kept:
         words = line.split()
-        now = by_words.get(tuple(word for word in words if word == word.lower() and not word.startswith("-")))
-        if now is None:
+        page = command_tree.page(binary, tuple(word for word in words if word.islower() and not word.startswith("-")), "--help-all")
+        if page.below:
             yield f"{line}: there is no such command"
             continue
+        now = [*line_of(page).split(), "-h", "--help"]
         arguments = [word for word in words if word != word.lower()]
         if [word for word in now if word != word.lower()][:len(arguments)] != arguments:
             yield f"{line}: other arguments: {' '.join(now)}"
@@ -103,13 +79,15 @@ def missing_commands(kept, present):
 
 
 def main(binary, description, *mode):
-    told = {"commands.txt": sorted(commands(binary)), "requests.txt": sorted(set(Document(description).requests()))}
+    told = {"commands.txt": [], "requests.txt": sorted(set(Document(description).requests()))}
     if mode == ("--write",):
+        listed = [line_of(page) for page in command_tree.walk(binary) if not page.below and not page.words[-1].startswith("-")]
+        told["commands.txt"] = sorted({*listed, *(KEPT / "commands.txt").read_text().splitlines()})
         for name, lines in told.items():
             (KEPT / name).write_text("\n".join(lines) + "\n")
         return
     kept = {name: (KEPT / name).read_text().splitlines() for name in told}
-    problems = list(missing_commands(kept["commands.txt"], told["commands.txt"]))
+    problems = list(missing_commands(kept["commands.txt"], binary))
     present = set(told["requests.txt"])
     problems += [f"{line}: is gone" for line in kept["requests.txt"] if line not in present]
     assert not problems, "\n".join([f"{len(problems)} promises are broken:", *problems])

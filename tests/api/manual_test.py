@@ -1,28 +1,17 @@
-"""manual_test.py ESAAS: every command line in the README and the manual is one that the program takes, and every link leads somewhere."""
+"""manual_test.py ESAAS: every command line in the README and the manual is in a spelling that --help lists, and every link leads somewhere."""
 
 import re
 import shlex
-import subprocess
 import sys
 import unittest
 from pathlib import Path
 
+import command_tree
+
 TOP = Path(__file__).resolve().parents[2]
 PAGES = [TOP / "README.md", *sorted((TOP / "api/manual").glob("*.md"))]
 ESAAS = sys.argv.pop()
-OF_ALL = {"--json", "--at", "--server", "--token-file", "--ca-file", "--help", "--version"}
-helps = {}
-
-
-def help_of(words):
-    if words not in helps:
-        helps[words] = subprocess.run([ESAAS, *words, "--help"], capture_output=True, text=True, check=True).stdout
-    return helps[words]
-
-
-def subcommands(words):
-    listed = help_of(words).partition("Subcommands:\n")[2].split("\n\n")[0]
-    return set(re.findall(r"^  ([\w-]+)", listed, re.MULTILINE))
+OF_ALL = {"-o", "--output", "--at", "--server", "--token-file", "--ca-file", "--help", "--help-all", "--version"}
 
 
 def commands_of(text):
@@ -30,7 +19,7 @@ def commands_of(text):
     text = re.sub(r"\\\n\s*", "", text)
     for line in re.findall(r"^    (.*)", text, re.MULTILINE) + re.findall(r"`(esaas [^`]+)`", text):
         for part in re.split(r"&&|;|\|", line.split(" #")[0]):
-            found = re.search(r"(?:^\s*(?:\$ |sudo )?|/)esaas (.+)", part)
+            found = re.search(r"(?:^\s*(?:\$ |sudo )?|/|\$\()esaas ([^)]+)", part)
             if found:
                 yield found[1].replace("<", " ").replace(">", " ")
 
@@ -39,12 +28,18 @@ class Manual(unittest.TestCase):
     def check(self, command):
         words, path = [word for word in shlex.split(command) if word != "..."], ()
         while words and words[0] in OF_ALL:
-            words = words[2:] if words[0] != "--json" else words[1:]
-        while words and words[0].split("|")[0] in subcommands(path):
+            words = words[2:]
+        page = command_tree.page(ESAAS, path)
+        while words and page.below and not words[0].startswith("-"):
+            self.assertIn(words[0], page.below, f"esaas {command}: no such command is listed")
             path += (words.pop(0),)
-        self.assertTrue(path, f"esaas {command}: there is no such command")
+            page = command_tree.page(ESAAS, path)
+        if variant := next((word for word in words if word in page.variants), None):
+            words.remove(variant)
+            page = command_tree.page(ESAAS, (*path, variant))
+        known = (OF_ALL - {"--version"}).union(*(option.names for option in page.options + page.arguments))
         for option in [word.split("=")[0] for word in words if word.startswith("--")]:
-            self.assertTrue(option in OF_ALL or re.search(rf"{option}\b(?!-)", help_of(path)), f"esaas {command}: {option}")
+            self.assertIn(option, known, f"esaas {command}")
 
     def test_commands_are_taken(self):
         count = 0
@@ -54,6 +49,12 @@ class Manual(unittest.TestCase):
                     self.check(command)
                 count += 1
         self.assertGreater(count, 60)
+
+    def test_no_short_mention_has_an_earlier_spelling(self):
+        """Such as `cluster switch`, without the program's name. A single word could be anything."""
+        earlier = "|".join(words for words, _ in command_tree.page(ESAAS, (), "--help-all").moved if " " in words)
+        for page in PAGES:
+            self.assertEqual(re.findall(f"`({earlier})[ `]", page.read_text(encoding="utf-8")), [], page.name)
 
     def test_links_lead_somewhere(self):
         for page in PAGES:

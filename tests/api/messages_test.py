@@ -11,7 +11,7 @@ from pathlib import Path
 TOP = Path(__file__).resolve().parents[2]
 MESSAGES = TOP / "api/messages"
 SPEAKING = ["api/auth", "api/routes", "api/serve/setup_findings.cc", "core", "reconcilers", "store/billing", "store/views",
-            "reconcilers/runtime/ha/findings.h", "reconcilers/runtime/jobs/backup_service.h", "reconcilers/runtime/monitor/advice_history.cc"]
+            "reconcilers/runtime/monitor/advice_history.cc"]
 # Of those folders; a file that SPEAKING names is read all the same.
 SILENT = ["api/routes/controllers/forwarding", "api/routes/controllers/peer_service",
           *(f"reconcilers/{name}" for name in ("companions", "nodes/placement/confinement", "engines/launch", "engines/rest")),

@@ -160,7 +160,8 @@ TEST(AuditCsv, HasNamesLocalTimesAndWhatWasChanged) {
             std::string::npos)
       << csv.body;
   EXPECT_EQ(admin->request("GET", "/v1/audit?format=csv&time_zone=Mars").problem_rule(), "known_time_zone");
-  EXPECT_EQ(admin->request("GET", "/v1/audit?time_zone=UTC").problem_rule(), "csv_only");
+  EXPECT_EQ(admin->request("GET", "/v1/audit?time_zone=Asia/Tokyo").problem_rule(), "csv_only");
+  EXPECT_EQ(admin->request("GET", "/v1/audit?time_zone=UTC").status, 200U) << "generated clients send the default";
 }
 
 TEST(RefusedRequests, AreInTheAuditOfTheirClusterUnlessItIsAnotherTenants) {

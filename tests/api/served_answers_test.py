@@ -72,7 +72,7 @@ def tell_campaigns(esaas, api):
     tomorrow = (datetime.now(UTC) + timedelta(days=1)).isoformat()
     freeze = change("POST", "/v1/freezes", {"tenant": "shop", "expires_at": tomorrow, "reason": "sales week"})["seq"]
     api.ask("POST", "/v1/price-lists", {"currency": "EUR", "minor_digits": 2, "prices": {"cpu_hour_nanos": 50_000_000}})
-    api.ask("POST", "/v1/campaigns?dry_run=true", {"request": {"scale": {"group": "data", "count": 3}}}, 200)
+    api.ask("POST", "/v1/campaigns?dry_run=true", {"selector": {"all": True}, "request": {"scale": {"group": "data", "count": 3}}}, 200)
     undo = "/v1/campaigns/" + change("POST", f"{done}/undo", {"waves": {"watch_s": 0}})["campaign_id"]
     api.names["campaign"] = undo.rpartition("/")[2]
     wait_for(undo, "sales week")

@@ -29,7 +29,7 @@ HERE = Path(__file__).resolve().parent / "terminal"
 COMMANDS = ["cluster list", "cluster show demo", "cluster nodes demo", "cluster endpoints demo", "cluster indices list demo", "cluster snapshot list demo",
             "cluster timeline demo --limit 12", "cluster scale demo 50 --dry-run", "cluster resize demo --mem-mib 8Gi --dry-run",
             "agent list", "agent evacuate 127.0.0.11 --dry-run", "capacity", "operation list", "audit", "usage", "bill show", "catalogue",
-            "why cluster demo", "diff --from 72", "operation show op-92", "cluster upgrade demo 2.4.6 --dry-run"]
+            "why cluster demo", "diff --from 80", "operation show op-84", "cluster upgrade demo 2.4.6 --dry-run"]
 COMPLETIONS = {"cluster sh": "show", "cluster show d": "demo", "cluster logs demo data-1": "data-1", "operation list --cluster ": "demo",
                "cluster snapshot restore demo backups ": "first", "cluster create d": "",
                "cluster timeline demo --kind cr": "crash", "capacity -o w": "wide", "cluster upgrade demo 2.4": "2.4.6"}
@@ -54,7 +54,7 @@ class Server(http.server.BaseHTTPRequestHandler):
         self.end_headers()
         self.wfile.write(known["body"].encode())
 
-    do_GET = do_POST = answer
+    do_GET = do_POST = do_PATCH = answer
 
     def log_message(self, *_):
         pass

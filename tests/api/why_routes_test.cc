@@ -16,6 +16,13 @@ class Why : public testing::Test {
     const auto created = api.create_cluster("search");
     api.finish("search", created.operation_id, model::OPERATION_STATUS_SUCCEEDED);
     api.add_nodes("search", 3);
+    event::Event event;
+    event.set_cluster("search");
+    event.set_tenant("shop");
+    event.mutable_cluster_bootstrapped();
+    api.front.append(event);
+    event.mutable_cluster_health_changed()->mutable_after()->set_status(model::HEALTH_STATUS_GREEN);
+    api.front.append(event);
   }
 
   std::string scale() {
@@ -86,7 +93,9 @@ TEST_F(Why, OfAnIdleClusterThatIsRedOrLacksAMemberSaysSo) {
     return std::string(why("/v1/clusters/search").at("answer").as_string());
   };
   event.mutable_cluster_health_changed()->mutable_after()->set_status(model::HEALTH_STATUS_RED);
-  EXPECT_TRUE(answer_after_the_event().contains("a primary shard is missing"));
+  EXPECT_TRUE(answer_after_the_event().contains("Some data is unavailable"));
+  event.mutable_cluster_health_changed()->mutable_after()->set_status(model::HEALTH_STATUS_GREEN);
+  api.front.append(event);
   event.mutable_task_launch_intended()->set_node("data-1");
   event.mutable_task_launch_intended()->set_task_id("task");
   api.front.append(event);

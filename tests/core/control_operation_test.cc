@@ -201,7 +201,7 @@ TEST(TenantPolicies, OfNobodyOrOthersAreNotFoundAndBadOnesRefused) {
   EXPECT_EQ(story.refusal(policies_of("nobody", 1)).code, ErrorCode::kNotFound);
   EXPECT_EQ(story.refusal(policies_of("shop", 101)).rule, "range");
   story.accept(policies_of("shop", 1));
-  EXPECT_EQ(story.refusal(policies_of("shop", 1)).rule, "changes_something");
+  EXPECT_TRUE(story.when(policies_of("shop", 1)).has_value()) << "a PUT can be repeated";
   story.caller.tenant = "other";
   EXPECT_EQ(story.refusal(policies_of("shop", 2)).code, ErrorCode::kNotFound);
 }

@@ -40,7 +40,7 @@ TEST_F(DrillsTest, MarksOnlyTheClusterThatItCreatesAsItsTwin) {
 
 TEST_F(DrillsTest, PassesTheGateOnlyToDeleteATwinThatIsDone) {
   story_.accept(begin_);
-  story_.caller.token_id = command::kDrillActor;
+  story_.caller = command::caller_of_drill("olga");
   const auto may_delete = [&](const std::string& name) {
     command::SubmitOperation operation = test::submit_json(R"({"delete":{"confirm":")" + name + "\"}}");
     operation.cluster = name;
@@ -72,6 +72,13 @@ TEST_F(DrillsTest, AKeptTwinIsAnOrdinaryClusterForGood) {
   story_.accept(ask(R"({"protect":{"enabled":false}})"));
   EXPECT_FALSE(story_.cluster("search-drill").is_protected());
   EXPECT_FALSE(state::is_drill_twin(story_.cluster("search-drill")));
+}
+
+TEST_F(DrillsTest, DoesNotBeginInAFreeze) {
+  story_.accept(command::DeclareFreeze{{.cluster = "search"}, {}, story_.now + std::chrono::hours{1}, "sales week"});
+  EXPECT_EQ(story_.refusal(begin_).rule, "frozen");
+  story_.now += std::chrono::hours{1};
+  story_.accept(begin_);
 }
 
 TEST_F(DrillsTest, LeavesSomebodysClusterOfThatNameAlone) {

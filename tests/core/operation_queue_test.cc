@@ -62,6 +62,20 @@ TEST(OperationQueue, QueuedOperationThatNoLongerFitsFailsAndTheNextStarts) {
   EXPECT_EQ(story.cluster().spec().node_groups(0).count(), 5U);
 }
 
+TEST(OperationQueue, ASecondKibanaFailsWhenItsTurnComes) {
+  Story story = story_with_search();
+  story.accept(test::submit_json(R"({"install_kibana":{"version":"5.1.1"}})"));
+  story.finish_active("search");
+  story.accept(test::submit_json(R"({"restart":{}})"));
+  story.accept(test::submit_json(R"({"install_kibana":{"version":"5.6.16"}})"));
+  event::Event finished;
+  finished.set_cluster("search");
+  finished.mutable_operation_finished()->set_id(story.cluster().active_operation());
+  story.fold(finished);
+  const auto events = command::start_next_operation(story.state, story.cluster(), {story.now, {}, 99, nullptr});
+  EXPECT_EQ(events.at(0).operation_finished().status(), model::OPERATION_STATUS_FAILED);
+}
+
 TEST(OperationQueue, EventsOfAStartedOperationAreTheControllersAndNameTheirCause) {
   Story story = story_with_search();
   story.accept(test::submit_resize("data", 2048));

@@ -62,6 +62,8 @@ TEST(DurationText, HasTwoUnitsAtTheMost) {
   EXPECT_EQ(to_text(65s), "1m5s");
   EXPECT_EQ(to_text(65min), "1h5m");
   EXPECT_EQ(to_text(50h), "2d2h");
+  EXPECT_EQ(to_text(168h), "7d");
+  EXPECT_EQ(to_text(5min), "5m");
   EXPECT_EQ(to_text(-65s), "-1m5s");
 }
 

@@ -5,6 +5,7 @@ a kill -9 of the controller, and continues after the correction. The last cluste
 lifted. No acknowledged document is missing, and one trace tells it all. A second campaign is then undone.
 """
 
+import json
 import sys
 
 from cluster_story import ClusterStory
@@ -110,6 +111,19 @@ class Campaign:
         trace = self.esaas.run("trace", self.id).stdout
         for words in ("security fix", "the repository is repaired", "sales week", *(member.name for member in self.members)):
             assert words in trace, (words, trace)
+        assert " so far" not in trace, trace
+        upgrades = self.esaas.json("audit", "--user", self.shown()["requested_by"], "--action", "upgrade")
+        assert {(one["cluster"], one["via"]) for one in upgrades} == {(member.name, self.id) for member in self.members}, upgrades
+        assert upgrades == self.esaas.json("audit", "--user", f"({self.id})")
+
+    def name_the_values(self):
+        key, since = "cluster.routing.allocation.total_shards_per_node", str(self.esaas.json("audit")[0]["seq"])
+        self.id = self.esaas.json("campaign", "start", json.dumps({"settings": {"persistent": [{"key": key, "value": "77"}]}}),
+                                  "--cluster", self.canary.name, "--watch", "0")["campaign_id"]
+        assert self.wait_for_end().returncode == 0
+        for words in (("campaign", "show", self.id), ("cluster", "timeline", self.canary.name), ("trace", self.id)):
+            assert f"{key}=77" in self.esaas.run(*words).stdout, words
+        assert f"settings.persistent[{key}]: nothing -> 77" in self.esaas.run("diff", "--from", since).stdout
 
     def undo_another(self):
         def labelled():
@@ -129,6 +143,7 @@ class Campaign:
         for member in self.members:
             member.check_documents()
         self.check_trace()
+        self.name_the_values()
         self.undo_another()
         self.esaas.stop()
         assert "equal" in self.esaas.run("log", "fold", "--data-dir", str(self.esaas.data)).stdout

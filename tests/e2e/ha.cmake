@@ -12,8 +12,10 @@ endforeach()
 story(ha_broker_limit stories ha_broker_limit)
 story(ha_mirror stories ha_mirror)
 story(ha_versions earlier-version ha_versions)
+story(earlier_tutorial earlier-version earlier_tutorial)
 story(unfinished_operations earlier-version unfinished_operations)
-set_tests_properties(ha_versions_test unfinished_operations_test PROPERTIES TIMEOUT 3000 RUN_SERIAL ON)  # each builds a version
+# Each builds a version.
+set_tests_properties(ha_versions_test earlier_tutorial_test unfinished_operations_test PROPERTIES TIMEOUT 3000 RUN_SERIAL ON)
 
 story(ha_chaos faults ha_chaos --faults 13 --seed 1)
 story(ha_chaos_200 faults ha_chaos --faults 200 --seed 2)

@@ -61,6 +61,8 @@ class Story:
         self.own_things_still_work()
         self.files_cannot_be_named()
         self.campaigns_stay_in_their_tenant()
+        self.definitions_stay_in_their_tenant()
+        self.conditions_stay_in_their_tenant()
 
     def attempts(self):
         """By attempt, what came of it in a new companion and on a new start of a's node."""
@@ -156,6 +158,32 @@ class Story:
             refused = start(request, "--all")
             print(refused.stderr)
             assert refused.returncode != 0 and self.esaas.cluster("ant")["revision"] == revision, refused
+
+    def definitions_stay_in_their_tenant(self):
+        token, file = self.esaas.root / "token-of-a", self.esaas.root / "definition.json"
+
+        def apply(**definition):
+            file.write_text(json.dumps(definition))
+            return self.esaas.run("apply", "-f", file, "--yes", token_file=token, check=False)
+
+        def definitions():
+            return [self.esaas.run("cluster", "show", name, "-o", "yaml").stdout for name in ("ant", "bee")]
+        assert apply(name="ant", labels={"defined": "yes"}).returncode == 0
+        before = definitions()
+        says(self.esaas.run("cluster", "show", "bee", "-o", "yaml", token_file=token, check=False).stderr, "there is no cluster bee")
+        says(apply(name="bee", labels={"defined": "yes"}).stderr, "there is no cluster bee")
+        says(apply(name="ant", tenant="b").stderr, "cannot be moved")
+        plugin = {"name": "other", "uri": (self.esaas.data / "admin-token").as_uri(), "sha256": "0" * 64}
+        says(apply(name="ant", labels={}, spec={"plugins": [plugin]}).stderr, "spec.plugins[0]")
+        group = {"name": "more", "roles": ["data"], "count": 1, "settings": [{"key": "pidfile", "value": str(self.markers[0])}]}
+        says(apply(name="ant", spec={"node_groups": [{"name": "data"}, group]}).stderr, "own_files")
+        assert definitions() == before
+
+    def conditions_stay_in_their_tenant(self):
+        self.esaas.run("freeze", "create", "--cluster", "bee", "--for", "1m", "--reason", "a secret launch")
+        says(self.esaas.run("why", "fleet").stdout, "bee")
+        told = self.esaas.run("why", "fleet", "-o", "json", token_file=self.esaas.root / "token-of-a").stdout
+        assert not any(word in told for word in ("bee", "secret launch", "unsafe_setup")), told
 
 
 def main():

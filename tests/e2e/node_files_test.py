@@ -112,6 +112,10 @@ class NodeFiles(LogStory):
         drill = self.esaas.cluster(self.name)["drill"]
         assert (drill["failure"], drill["documents"]) == ("", documents), drill
         self.esaas.wait("the twin is gone", lambda: len(self.esaas.json("cluster", "list")) == 1)
+        author = self.esaas.json("audit", "--action", "policies")[0]["user"]
+        steps = self.esaas.json("audit", "--user", author, "--cluster", self.name + "-drill")
+        assert [(step["action"], step["via"]) for step in steps] == [
+            (action, "drill") for action in ("delete", "restore_snapshot", "register_repository", "create")], steps
         print(self.esaas.run("cluster", "show", self.name).stdout)
         self.report("a drill has restored every document")
 

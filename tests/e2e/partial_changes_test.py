@@ -42,9 +42,12 @@ class PartialChanges(ClusterStory):
         restart = self.esaas.json("cluster", "restart", self.name, "--node", "data-0")["operation_id"]
         self.esaas.run("operation", "pause", restart)
         queued = self.esaas.json("cluster", "proxies", self.name, "--user", f"app:{password}")["operation_id"]
-        assert f"{queued} is queued" in self.esaas.run("cluster", "proxies", self.name, "--allow", "127.0.0.0/8", check=False).stderr
+        behind = self.esaas.json("cluster", "proxies", self.name, "--allow", "127.0.0.0/8")["operation_id"]
         self.esaas.run("operation", "continue", restart)
-        self.esaas.run("operation", "wait", queued)
+        for operation in (queued, behind):
+            self.esaas.run("operation", "wait", operation)
+        access = self.spec()["access"]
+        assert ([user["name"] for user in access["users"]], access["allowed"]) == (["app"], ["127.0.0.0/8"]), access
         self.report("passwords, networks and the count change independently")
 
     def policies(self):
@@ -76,6 +79,13 @@ class PartialChanges(ClusterStory):
         waves = self.esaas.json("campaign", "undo", campaign, "--watch", "1s", "--dry-run")["plan"]["waves"]
         assert (waves["size_max"], waves["watch_s"]) == (1, 1), waves
 
+    def engine_values(self):
+        told = self.do("settings", "--persistent", "indices.recovery.max_bytes_per_sec=60mb").stderr
+        assert "persistent: indices.recovery.max_bytes_per_sec from 50mb to 60mb" in told, told
+        ask(self.known[0], "/orders", method="PUT", timeout=60)
+        told = self.do("replicas", "0", "orders", "--confirm", self.name).stderr
+        assert "number_of_replicas from 1 to 0" in told, told
+
     def windows(self):
         self.esaas.run("window", "set", "--tenant", "shop", "sat 02:00-06:00", "--time-zone", "Asia/Shanghai")
         for owner in (("--tenant", "shop"), ("--cluster", self.name)):
@@ -100,6 +110,7 @@ def main():
         story.proxies()
         story.policies()
         story.campaign()
+        story.engine_values()
         story.windows()
         story.sizes()
     print("1 passed, 0 failed")

@@ -19,16 +19,16 @@ from installation import TOP
 
 # What a reader is told to expect, by the beginning of the command.
 EXPECTED = {
-    "esaas cluster indices list demo": r"books +green.*\nvisits +green",
+    "esaas cluster index list demo": r"books +green.*\nvisits +green",
     'curl -sS "$NODE/books/_search': "Pride and Prejudice",
     "esaas cluster snapshot restore": "succeeded",
     "esaas capacity": "The largest node that fits",
     "esaas cluster scale demo 50": "would fit with 6 nodes",
-    "esaas undo": "succeeded",
+    "esaas operation undo": "succeeded",
     "esaas cluster upgrade demo": r"2\.4\.6",
     "esaas cluster timeline": "data-3",
     "esaas bill show": "EUR",
-    "esaas cluster endpoints search": r"proxy-0 +http://",
+    "esaas cluster show search --endpoints": r"proxy-0 +http://",
     "esaas apply": "indices.fielddata.cache.size",
     "esaas cluster configure": "cluster.name",
     "curl -sS -X POST": '"fits": ?true',
@@ -98,14 +98,14 @@ def stop_and_start(root):
     assert "Pride and Prejudice" in paste([exports, search], root)[1][1]
 
 
-def main():
+def main(*parts):
     own_network.enter("elasticsearch 2.3.3", "plugin 2.3.3", "elasticsearch 2.4.6", "plugin 2.4.6")
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))
     root = Path(tempfile.mkdtemp(prefix="esaas-tutorial-"))
     root.chmod(0o755)
     try:
-        follow(root)
-        stop_and_start(root)
+        for part in parts:
+            part(root)
     finally:
         for pid in others_in_this_network():
             with contextlib.suppress(ProcessLookupError):
@@ -114,4 +114,4 @@ def main():
 
 
 if __name__ == "__main__":
-    main()
+    main(follow, stop_and_start)

@@ -35,6 +35,15 @@ def expect_documented(expressions):
         assert used <= documented, f"not in metrics.md: {used - documented}"
 
 
+def expect_known_types(text):
+    """A misspelt type would silence a rule for ever."""
+    table = re.findall(r'\{k\w+, "(\w+)", k(\w+),', (TOP / "reconcilers/fleet/reports/condition.cc").read_text())
+    rows = re.findall(r"^\| `(\w+)` \| (critical|warning|info) \|", (TOP / "api/manual/conditions.md").read_text(), re.MULTILINE)
+    assert rows == [(name, severity.lower()) for name, severity in table], "conditions.md differs from condition.cc"
+    used = {name for names in re.findall(r'type[=!~]+"([^"]+)"', text) for name in names.split("|")}
+    assert used and used <= dict(table).keys(), f"no such type: {used - dict(table).keys()}"
+
+
 def rules(_work):
     path = PACKAGED / "esaas.rules.yml"
     alerts = [rule for group in yaml.safe_load(path.read_text())["groups"] for rule in group["rules"]]
@@ -49,6 +58,7 @@ def rules(_work):
         is_about_a_cluster = re.search(r"esaas_cluster_(?!info)", rule["expr"])
         assert not is_about_a_cluster or "esaas_cluster_serving == 1" in rule["expr"], rule
     expect_documented(rule["expr"] for rule in alerts)
+    expect_known_types(path.read_text())
     run("promtool", "check", "rules", "--lint-fatal", path)
     run("promtool", "test", "rules", HERE / "rules_test.yml")
 

@@ -278,9 +278,9 @@ tests:
       - {series: 'esaas_cluster_shards{cluster="bad",tenant="t",state="unassigned"}', values: 4x90}
       - {series: 'esaas_cluster_shards{cluster="good",tenant="t",state="unassigned"}', values: 4x90}
       - {series: 'esaas_cluster_shards{cluster="off",tenant="t",state="unassigned"}', values: 4x90}
-      - {series: 'esaas_cluster_health{cluster="bad",tenant="t",status="red"}', values: 1x90}
-      - {series: 'esaas_cluster_health{cluster="good",tenant="t",status="red"}', values: 0x90}
-      - {series: 'esaas_cluster_health{cluster="off",tenant="t",status="red"}', values: 1x90}
+      - {series: 'esaas_cluster_conditions{cluster="bad",tenant="t",type="red"}', values: 1x90}
+      - {series: 'esaas_cluster_conditions{cluster="good",tenant="t",type="red"}', values: 0x90}
+      - {series: 'esaas_cluster_conditions{cluster="off",tenant="t",type="red"}', values: 1x90}
     alert_rule_test:
       - alertname: EsaasClusterRed
         eval_time: 90m
@@ -297,9 +297,9 @@ tests:
       - {series: 'esaas_cluster_shards{cluster="bad",tenant="t",state="unassigned"}', values: 4x90}
       - {series: 'esaas_cluster_shards{cluster="good",tenant="t",state="unassigned"}', values: 4x90}
       - {series: 'esaas_cluster_shards{cluster="off",tenant="t",state="unassigned"}', values: 4x90}
-      - {series: 'esaas_cluster_health{cluster="bad",tenant="t",status="yellow"}', values: 1x90}
-      - {series: 'esaas_cluster_health{cluster="good",tenant="t",status="yellow"}', values: 0x70 1x19}
-      - {series: 'esaas_cluster_health{cluster="off",tenant="t",status="yellow"}', values: 1x90}
+      - {series: 'esaas_cluster_conditions{cluster="bad",tenant="t",type="yellow"}', values: 1x90}
+      - {series: 'esaas_cluster_conditions{cluster="good",tenant="t",type="yellow"}', values: 0x70 1x19}
+      - {series: 'esaas_cluster_conditions{cluster="off",tenant="t",type="yellow"}', values: 1x90}
     alert_rule_test:
       - alertname: EsaasClusterYellow
         eval_time: 90m
@@ -313,9 +313,9 @@ tests:
       - *bad
       - *good
       - *off
-      - {series: 'esaas_cluster_health{cluster="bad",tenant="t",status="unknown"}', values: 1x90}
-      - {series: 'esaas_cluster_health{cluster="good",tenant="t",status="unknown"}', values: 0x90}
-      - {series: 'esaas_cluster_health{cluster="off",tenant="t",status="unknown"}', values: 1x90}
+      - {series: 'esaas_cluster_conditions{cluster="bad",tenant="t",type="silent"}', values: 1x90}
+      - {series: 'esaas_cluster_conditions{cluster="good",tenant="t",type="silent"}', values: 0x90}
+      - {series: 'esaas_cluster_conditions{cluster="off",tenant="t",type="silent"}', values: 1x90}
     alert_rule_test:
       - alertname: EsaasClusterHealthUnknown
         eval_time: 90m
@@ -383,9 +383,9 @@ tests:
       - *bad
       - *good
       - *off
-      - {series: 'esaas_cluster_holds{cluster="bad",tenant="t",rule="drain_waits_for_shards"}', values: 1x90}
-      - {series: 'esaas_cluster_holds{cluster="good",tenant="t",rule="drain_waits_for_shards"}', values: 0x50 1x39}
-      - {series: 'esaas_cluster_holds{cluster="off",tenant="t",rule="drain_waits_for_shards"}', values: 1x90}
+      - {series: 'esaas_cluster_conditions{cluster="bad",tenant="t",type="blocked",severity="warning",rule="drain_waits_for_shards"}', values: 1x90}
+      - {series: 'esaas_cluster_conditions{cluster="good",tenant="t",type="blocked",severity="warning",rule="drain_waits_for_shards"}', values: 0x50 1x39}
+      - {series: 'esaas_cluster_conditions{cluster="off",tenant="t",type="blocked",severity="warning",rule="drain_waits_for_shards"}', values: 1x90}
     alert_rule_test:
       - alertname: EsaasHeldTooLong
         eval_time: 90m
@@ -412,8 +412,8 @@ tests:
     input_series:
       - *bad
       - *good
-      - {series: 'esaas_cluster_holds{cluster="bad",tenant="t",rule="planning_hung"}', values: 1x90}
-      - {series: 'esaas_cluster_holds{cluster="good",tenant="t",rule="drain_waits_for_shards"}', values: 1x90}
+      - {series: 'esaas_cluster_conditions{cluster="bad",tenant="t",type="set_aside",severity="critical",rule="planning_hung"}', values: 1x90}
+      - {series: 'esaas_cluster_conditions{cluster="good",tenant="t",type="blocked",severity="warning",rule="drain_waits_for_shards"}', values: 1x90}
     alert_rule_test:
       - alertname: EsaasClusterSetAside
         eval_time: 90m
@@ -712,3 +712,33 @@ tests:
       - {series: 'esaas_ha_plan_differences', values: 1x90}
     alert_rule_test:
       - {alertname: EsaasPlansDiffer, eval_time: 90m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
+      - {series: 'esaas_cluster_serving{cluster="bad",tenant="t"}', values: 1x90}
+      - {series: 'esaas_cluster_conditions{cluster="bad",tenant="t",type="transfer_stalled",severity="warning"}', values: 1x60}
+      - {series: 'esaas_cluster_conditions{cluster="bad",tenant="t",type="alert",severity="warning"}', values: 1x90}
+      - {series: 'esaas_cluster_conditions{cluster="bad",tenant="t",type="waiting",severity="info",rule="frozen"}', values: 1x90}
+      - {series: 'esaas_conditions{type="campaign_paused",severity="warning",subject="campaign"}', values: 2x60}
+      - {series: 'esaas_conditions{type="backup_failed",severity="warning",subject="service"}', values: 1x60}
+      - {series: 'esaas_conditions{type="alert",severity="warning",subject="service"}', values: 1x90}
+    alert_rule_test:
+      - alertname: EsaasClusterNeedsAttention
+        eval_time: 60m
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster: bad, tenant: t, type: transfer_stalled}
+            exp_annotations: {summary: 'The condition transfer_stalled has lasted for 30 minutes.'}
+      - {alertname: EsaasClusterNeedsAttention, eval_time: 90m, exp_alerts: []}
+      - alertname: EsaasCampaignPaused
+        eval_time: 60m
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations: {summary: 'Campaigns that are paused: 2.'}
+      - {alertname: EsaasCampaignPaused, eval_time: 90m, exp_alerts: []}
+      - alertname: EsaasServiceNeedsAttention
+        eval_time: 60m
+        exp_alerts:
+          - exp_labels: {severity: warning, type: backup_failed}
+            exp_annotations: {summary: 'The condition backup_failed has lasted for 10 minutes.'}
+      - {alertname: EsaasServiceNeedsAttention, eval_time: 90m, exp_alerts: []}
+      - {alertname: EsaasHeldTooLong, eval_time: 90m, exp_alerts: []}

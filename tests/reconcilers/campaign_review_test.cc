@@ -104,6 +104,75 @@ TEST_F(CampaignReview, PausesForYellowOnlyWhenItLasts) {
   EXPECT_EQ(campaign().status(), model::CAMPAIGN_STATUS_PAUSED);
 }
 
+TEST_F(CampaignReview, WaitsForARedCanaryThatHasAnOperation) {
+  pass_canary();
+  story.now += 1h;
+  command::SubmitOperation restart = submit_suspend();
+  restart.request.mutable_restart();
+  story.accept(restart);
+  turn("search", model::HEALTH_STATUS_RED);
+  advance(10min);
+  EXPECT_FALSE(changes_production());
+  EXPECT_THAT(campaign().waits(), HasSubstr("Cluster search is worse than before"));
+  advance(21min);
+  EXPECT_EQ(campaign().status(), model::CAMPAIGN_STATUS_PAUSED);
+}
+
+TEST_F(CampaignReview, WaitsAndThenPausesForAHealthThatFlaps) {
+  pass_canary();
+  story.now += 50min;
+  for (int minute = 0; minute < 32; ++minute) {
+    turn("search", model::HEALTH_STATUS_RED);
+    advance(30s);
+    turn("search", model::HEALTH_STATUS_GREEN);
+    advance(30s);
+  }
+  EXPECT_FALSE(changes_production());
+  EXPECT_EQ(campaign().counts().regressed(), 1U);
+}
+
+TEST_F(CampaignReview, ForgetsADoubtOnceTheClusterStaysWell) {
+  pass_canary();
+  for (int time = 0; time < 2; ++time) {
+    turn("search", model::HEALTH_STATUS_RED);
+    advance(5s);
+    turn("search", model::HEALTH_STATUS_GREEN);
+    advance(40min);
+  }
+  EXPECT_TRUE(changes_production());
+}
+
+TEST_F(CampaignReview, WaitsForAnAlertThatBeginsAfterTheWatch) {
+  pass_canary();
+  story.state.clusters.at("search").mutable_monitoring()->add_alerts()->set_name("HeapIsFull");
+  advance(1h);
+  EXPECT_FALSE(changes_production());
+  advance(30min);
+  EXPECT_THAT(campaign().why(), HasSubstr("Alert HeapIsFull has begun to fire."));
+}
+
+TEST_F(CampaignReview, GoesOnWhenAPersonSkipsAClusterThatIsInDoubt) {
+  pass_canary();
+  story.state.clusters.at("search").mutable_monitoring()->add_alerts()->set_name("HeapIsFull");
+  advance(1h);
+  story.accept(command::ControlCampaign{campaign().id(), command::CampaignVerb::kSkip, "search", "it is unrelated"});
+  advance();
+  EXPECT_TRUE(changes_production());
+  EXPECT_EQ(campaign().counts().succeeded(), 1U);
+}
+
+TEST_F(CampaignReview, DeletesNothingWithoutAConfirmation) {
+  command::StartCampaign start;
+  start.plan.mutable_request()->mutable_delete_snapshot()->set_repository("nas");
+  start.plan.mutable_request()->mutable_delete_snapshot()->set_snapshot("old");
+  start.plan.mutable_waves()->add_canaries("search");
+  start.plan.set_unconfirmed(true);
+  story.accept(start);
+  advance();
+  EXPECT_TRUE(story.state.operations.empty());
+  EXPECT_THAT(campaign().why(), HasSubstr("--confirm NUMBER"));
+}
+
 TEST_F(CampaignReview, PausesWhenANamedCanaryRefuses) {
   story.accept(submit_suspend());
   story.finish_active("search");

@@ -1,4 +1,4 @@
-#include "reconcilers/nodes/placement/constraint_rules.h"
+#include "core/model/constraint_rules.h"
 
 #include <gtest/gtest.h>
 
@@ -10,7 +10,7 @@
 namespace esaas::test {
 namespace {
 
-using reconcile::ConstraintSubject;
+using model::ConstraintSubject;
 
 constexpr auto kNone = std::nullopt;
 
@@ -44,7 +44,7 @@ TEST_P(ConstraintRules, AllowByOperator) {
   if (const std::string text = given.wanted; !text.empty() && text.find_first_not_of("0123456789") == text.npos) {
     subject.number = static_cast<std::uint32_t>(std::stoul(text));
   }
-  const auto* rule = reconcile::rule_of(given.how);
+  const auto* rule = model::rule_of(given.how);
   ASSERT_NE(rule, nullptr);
   EXPECT_EQ(rule->allows(subject), given.allowed);
 }
@@ -84,7 +84,7 @@ TEST(ConstraintRules, KnowEveryOperator) {
   const auto* operators = model::ConstraintOperator_descriptor();
   for (int i = 0; i < operators->value_count(); ++i) {
     const auto one = static_cast<model::ConstraintOperator>(operators->value(i)->number());
-    EXPECT_EQ(reconcile::rule_of(one) == nullptr, one == model::CONSTRAINT_OPERATOR_UNSPECIFIED);
+    EXPECT_EQ(model::rule_of(one) == nullptr, one == model::CONSTRAINT_OPERATOR_UNSPECIFIED);
   }
 }
 

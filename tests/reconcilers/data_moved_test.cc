@@ -125,7 +125,8 @@ TEST(DataMoved, ReplicasAreCopiedOrDropped) {
   EXPECT_EQ(Scene().of(request).most, 3 * kGib) << "there is no node for more";
   request.mutable_replicas()->set_replicas(0);
   const DataMoved fewer = Scene().of(request);
-  EXPECT_EQ(fewer.most, 0U);
+  EXPECT_EQ(fewer.least, 0U);
+  EXPECT_EQ(fewer.most, fewer.dropped) << "the engine may rebalance the rest";
   EXPECT_EQ(fewer.dropped, 3 * kGib);
   EXPECT_THAT(sentence_of(fewer), HasSubstr("About 3 GiB are dropped."));
   request.mutable_replicas()->add_indices("other-*");

@@ -37,7 +37,7 @@ Others others_of(const state::Cluster& cluster, const Node& node, const std::str
     if (!counts) continue;
     const std::string value = value_of(other.place(), attribute);
     ++others.by_value[value];
-    if (others.first.empty()) others.first = value;
+    if (others.first.empty() && !other.place().has_outdated()) others.first = value;
   }
   return others;
 }

@@ -130,6 +130,19 @@ TEST(RecoveryGuard, IsSetWhileANodeReturnsThatStoppedWithoutAWarning) {
   EXPECT_THAT(asked(scene), ElementsAre("/books,many/_settings +9999")) << "the master may be gone when it returns";
 }
 
+TEST(RecoveryGuard, IsSetAndKeptForAKillThatIsLeftOfAStopOfAllNodes) {
+  Scene scene = at_rest();
+  state::Task& task = *scene.node("data-0").mutable_task();
+  task.set_kill_intended(true);
+  task.set_kill_intended_at_us(to_us(scene.now - minutes{1}));
+  const auto kills = [&] { return std::ranges::count_if(scene.plan().repeats, &event::Event::has_task_kill_intended); };
+  EXPECT_THAT(asked(scene), ElementsAre("/books/_settings +9999"));
+  EXPECT_EQ(kills(), 0);
+  scene.observation.indices[0].initial_shards = "+9999";
+  EXPECT_THAT(asked(scene), IsEmpty());
+  EXPECT_EQ(kills(), 1);
+}
+
 TEST(RecoveryGuard, IsSetWhenACrashIsSeenOnlyAfterTheNodeIsBack) {
   Scene scene = at_rest();
   scene.observation.shards[1].state = ShardState::kInitializing;

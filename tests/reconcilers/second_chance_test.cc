@@ -8,7 +8,7 @@
 #include "core/gate/gate.h"
 #include "core/model/ids.h"
 #include "core/state/kept.h"
-#include "reconcilers/fleet/preview/consequences.h"
+#include "reconcilers/fleet/preview/preview.h"
 #include "reconcilers/nodes/volumes/kept.h"
 #include "reconcilers/nodes/volumes/orphans.h"
 #include "tests/reconcilers/scene.h"
@@ -333,7 +333,7 @@ TEST_F(SecondChanceStory, TheOnlyMasterSwapsItsVolumeForTheRestoredOneAndTheOthe
   const std::string second = world_.node("data-0").place().volume_id();
   model::Request request;
   request.mutable_restore_kept()->set_name(first);
-  EXPECT_EQ(reconcile::node_changes(&world_.cluster(), world_.cluster(), request).restarted, 1U);
+  EXPECT_EQ(reconcile::preview(request, {.cluster = &world_.cluster()}).nodes.restarted, 1U);
   restore(first);
   run();
   EXPECT_EQ(volumes(), (Volumes{{"data-0", first}})) << world_.show();

@@ -6,7 +6,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "reconcilers/fleet/preview/consequences.h"
+#include "reconcilers/fleet/preview/preview.h"
 
 namespace esaas::reconcile {
 namespace {
@@ -41,6 +41,7 @@ Observation seen(std::vector<IndexInfo> indices) {
 state::Cluster cluster_of(const std::string& version) {
   state::Cluster cluster;
   cluster.set_name("search");
+  cluster.set_phase(state::CLUSTER_PHASE_RUNNING);
   cluster.mutable_spec()->set_version(version);
   model::NodeGroup& group = *cluster.mutable_spec()->add_node_groups();
   group.set_name("data");
@@ -120,7 +121,8 @@ TEST(UpgradeObstacles, AreWhatTheDryRunSaysToo) {
   request.mutable_upgrade()->set_version("6.8.23");
   const auto told = [&](const Observation* observation) {
     std::string text;
-    for (const std::string& sentence : consequences(&cluster, request, observation)) text += sentence + "\n";
+    for (const std::string& sentence : preview(request, {.cluster = &cluster, .seen = observation}).sentences)
+      text += sentence + "\n";
     return text;
   };
   const Observation old = seen({index("logs", k246)});

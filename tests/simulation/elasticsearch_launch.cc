@@ -152,7 +152,7 @@ Result<void> read_roles(const Settings& settings, ElasticsearchLaunch& launch) {
   }
   ESAAS_TRY(const std::string roles, required(settings, "node.roles"));
   launch.master_eligible = contains(list_of(roles), "master");
-  launch.holds_data = contains(list_of(roles), "data");
+  launch.holds_data = std::ranges::any_of(list_of(roles), [](const auto& role) { return role.starts_with("data"); });
   return {};
 }
 
@@ -227,7 +227,9 @@ Result<std::vector<std::string>> words_of_last_command(std::string_view line) {
 
 Result<ElasticsearchLaunch> parse_launch(std::string_view command,
                                          const std::map<std::string, std::string>& environment) {
-  ESAAS_TRY(const auto words, words_of_last_command(command));
+  // The functions for plugins and files before it need more of a shell than this reader is.
+  const std::size_t last = command.contains("() {") ? command.rfind("&& exec ") : 0;
+  ESAAS_TRY(const auto words, words_of_last_command(command.substr(last == std::string_view::npos ? 0 : last)));
   ElasticsearchLaunch launch;
   ESAAS_TRY(launch.version, version_of(command));
   const bool is_old = launch.version.major < 5;

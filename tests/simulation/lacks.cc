@@ -46,6 +46,7 @@ std::string lack_of(const state::Cluster& cluster) {
     const model::NodeGroup* group = state::find_group(cluster.spec(), node.group());
     if (state::is_former_proxy(cluster, node)) continue;
     if (state::is_elsewhere(cluster, node)) return node.name() + " is on another platform than it should";
+    if (node.place().has_outdated()) return node.name() + " does not fit its group's placement";
     if (node.has_growth()) return node.name() + " is between two sizes";
     if (node.has_restart()) return node.name() + " is being restarted";
     if (!state::runs_as_wanted(cluster, node)) return node.name() + " runs otherwise than it should";

@@ -63,6 +63,7 @@ int main(int argc, char** argv) {
   app.add_flag("--lifecycle", range.options.has_lifecycle, "rules roll indices over, and snapshot and delete them");
   app.add_flag("--campaigns", range.options.has_campaigns, "waves of restarts and reboots, windows and freezes");
   app.add_flag("--kubernetes", range.options.has_kubernetes, "a Kubernetes beside Mesos, its operators, and moves");
+  app.add_flag("--groups", range.options.has_groups, "definitions add, remove and rename groups, and move their nodes");
   app.add_flag("--replicated", range.options.is_replicated,
                "two controllers share a log in a model of Kafka; 3 minutes unless told");
   app.add_flag("--verbose", verbose, "prints every event, fault and request");

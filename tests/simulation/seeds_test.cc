@@ -37,6 +37,7 @@ void expect_feature_holds(std::uint64_t first, std::uint64_t count, const Simula
 }
 
 TEST(FewSeeds, Drains) { expect_feature_holds(11, 2, {.has_drains = true}, {"agent_drained", "old_state"}); }
+TEST(FewSeeds, Groups) { expect_feature_holds(1, 3, {.has_groups = true}, {"group_renamed", "placement_changed"}); }
 TEST(FewSeeds, Copies) { expect_feature_holds(1, 2, {.has_copies = true}, {"switch_planned"}); }
 TEST(FewSeeds, Security) { expect_feature_holds(1, 1, {.has_security = true}, {"cluster_user_changed"}); }
 TEST(FewSeeds, Companions) { expect_invariants_hold(2, {.has_companions = true}); }

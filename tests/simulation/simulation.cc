@@ -17,6 +17,7 @@
 #include "reconcilers/mesos/scheduler/quota_work.h"
 #include "reconcilers/nodes/proxies/shielding.h"
 #include "tests/reconcilers/loop/on_mesos.h"
+#include "tests/simulation/condition_checks.h"
 #include "tests/simulation/controller_process.h"
 #include "tests/simulation/features/companions.h"
 #include "tests/simulation/features/features.h"
@@ -102,6 +103,8 @@ loop::OptionsOnMesos controller_options() {
   }
   options.settings.haproxy.controller_certificate = "-----BEGIN CERTIFICATE-----\n-----END CERTIFICATE-----\n";
   options.settings.companions = companion_catalogue();
+  options.settings.kibana.artifacts["7.17.28"] = {
+      .version = "7.17.28", .uri = "file:///cache/kibana.tar.gz", .elasticsearch = "7.17.28"};
   options.settings.keep_for = seconds{90};  // so that what is kept also expires
   options.ledger_period = seconds{20};      // often enough to be in the way of everything
   return options;
@@ -394,6 +397,7 @@ void Simulation::settle(Duration limit) {
 
 /// Of every cluster that is not as wanted a rule says why.
 void Simulation::note_holds() {
+  for (const std::string& wrong : check_conditions(ledger_.state(), clock_.now())) journal_.violate(wrong);
   for (const auto& [name, cluster] : ledger_.state().clusters) {
     const std::string lack = lack_of(cluster);
     if (lack.empty()) continue;

@@ -81,6 +81,7 @@ struct SimulationOptions {
   bool has_lifecycle = false;
   bool has_campaigns = false;
   bool has_kubernetes = false;
+  bool has_groups = false;
   bool verbose = false;
   bool is_replicated = false;  ///< two controllers on a model of Kafka
   Flaw flaw = Flaw::kNone;     ///< of those

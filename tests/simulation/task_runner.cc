@@ -98,6 +98,8 @@ void TaskRunner::start(const std::string& id) {
   if (starts_proxy(command.info.command().value())) return start_proxy(id);
   if (command.info.command().value().ends_with(kCompanionCommand)) return start_companion(id);
   if (command.info.command().value().contains(es::kNoConnection)) return probe(id);
+  // The model has no Kibana: its task just runs.
+  if (command.info.name().contains(".kibana-")) return report_(command.task, {wire::TASK_RUNNING, {}, {}, 1});
   if (const auto rehearsed = command_of_rehearsal(command.info.command().value())) return rehearse(id, *rehearsed);
   auto launch = launch_of(command);
   const std::string wrong = launch ? misfit(command, *launch) : launch.error().detail;

@@ -59,6 +59,8 @@ class Workload {
   void ask_again(const std::string& key);
   /// Takes back every setting of the group with which a node may not start; false: there is none.
   bool correct(const std::string& cluster, const std::string& group);
+  /// Gives the group a random constraint, and perhaps a disk type.
+  void say_where(model::NodeGroup& group);
   [[nodiscard]] std::size_t unanswered() const;
   [[nodiscard]] std::uint64_t documents_written() const { return documents_written_; }
   [[nodiscard]] std::uint64_t accepted() const { return accepted_; }
@@ -77,7 +79,6 @@ class Workload {
   void act_later();
   void act();
   void create_cluster();
-  void say_where(model::NodeGroup& group);
   void change_cluster(const state::Cluster& cluster);
   void control_operation();
   void continue_paused();

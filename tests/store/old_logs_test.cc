@@ -312,6 +312,18 @@ TEST(OldLogs, KeepWhichNodesIgnoreSigterm) {
   }));
 }
 
+TEST(OldLogs, KeepChangedGroupsAndWatchedSteps) {
+  const auto fixture = testing::load(kFolder / "format-1-groups/seed-2").value();
+  std::string text;
+  for (std::size_t at = 0; at < fixture.records.size(); ++at) {
+    event::Event event;
+    ASSERT_TRUE(decode_record(fixture.records[at], at + 1, event));
+    text += event.ShortDebugString();
+  }
+  for (const char* field : {" add {", " removed: true", " outdated: ", " stays_watched: true", " via: ", " indices {"})
+    EXPECT_TRUE(text.contains(field)) << field;
+}
+
 TEST(OldLogs, KeepTheEventsOfCampaigns) {
   const std::set<std::string> kinds = kinds_below("format-1-campaigns/");
   for (const char* kind :

@@ -67,7 +67,8 @@ PURE = ["core/", *DECIDING, "reconcilers/loop/", "reconcilers/fleet/reports", "r
         "reconcilers/runtime/ha/topic", "reconcilers/runtime/ha/rules"]
 STORE_INTERFACES = ["store/backup/restore.h", "store/digests/signer.h", "store/log/clock_corrections.h", "store/log/event_log.h",
                     "store/log/idempotency_codec.h", "store/log/log_writer.h", "store/log/record_codec.h", "store/log/record_log.h",
-                    "store/secrets/sealing.h", "store/secrets/secret_listing.h", "store/secrets/secret_store.h"]
+                    "store/secrets/sealing.h", "store/secrets/secret_listing.h", "store/secrets/secret_store.h",
+                    "store/views/campaign_sentences.h"]
 IMPURE = r'#include <(boost/(asio|beast)|rocksdb/|spdlog/|thread>|fstream>|iostream>|filesystem>|unistd\.h|sys/)|_clock::now\b'
 # Pure, but read by several threads.
 MAY_LOCK = ["reconcilers/loop/cluster_shares.h", "reconcilers/loop/fair_shares.h", "reconcilers/loop/owed_answers.h",
@@ -114,6 +115,7 @@ DEBIAN_PACKAGES = {
     "PkgConfig": ["pkgconf"],
     "libsodium": ["libsodium-dev"],
     "rdkafka": ["librdkafka-dev"],
+    "absl": ["libabsl-dev"],
     "ICU": ["libicu-dev"],
     "libpq": ["libpq-dev", "postgresql-15"],
     "libzstd": ["libzstd-dev"],

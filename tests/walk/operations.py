@@ -45,6 +45,34 @@ def resize(world, service, dice):
                                                   ("--disk-mib", 320), ("--mem-mib", 16384)]))  # the last fits on no agent
 
 
+def groups(world, service, dice):
+    """A second group of one node comes or goes."""
+    cluster = cluster_with_short_queue(world, service, dice)
+    if count_of(cluster, "extra"):
+        world.change("group remove", cluster, "extra", *confirmed(cluster))
+    else:
+        world.change("group set", cluster, "extra", "--role", "data", "--count", 1, "--cpus-milli", 100, "--disk-mib", 256,
+                     "--mem-mib", world.memory_of(cluster["spec"]["version"]))
+
+
+def constrain(world, service, dice):
+    cluster = cluster_with_short_queue(world, service, dice)
+    node = pick(dice, (each for each in data_nodes(cluster) if each.get("place", {}).get("hostname")))
+    world.change("group set", cluster, node["group"],
+                 *dice.choice([("--no-constraints",), ("--constraint", f"hostname unlike {node['place']['hostname']}")]))
+
+
+def redefine(world, service, dice):
+    """Several changes in one definition, which are accepted together."""
+    cluster = cluster_with_short_queue(world, service, dice)
+    groups = [{"name": each["name"]} for each in cluster["spec"]["node_groups"] if each["name"] in ("data", "extra") and each["count"]]
+    need(groups)
+    groups[0] |= {"count": dice.randint(1, NODES_MAX), "settings": [{"key": "indices.queries.cache.size", "value": dice.choice(["60%", "65%"])}]}
+    file = world.esaas.root / "definition.json"
+    file.write_text(json.dumps({"name": cluster["name"], "labels": {"team": dice.choice(["red", "blue"])}, "spec": {"node_groups": groups}}))
+    world.request("apply", "--file", file, "--yes")
+
+
 def restart(world, service, dice):
     cluster = cluster_with_short_queue(world, service, dice)
     one_node = ("--node", pick(dice, cluster["nodes"])["name"])

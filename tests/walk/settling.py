@@ -38,6 +38,9 @@ def make_smaller(world, cluster, hold):
     memory = world.memory_of(cluster["spec"]["version"])
     if any(group["resources"]["mem_mib"] > 2 * memory for group in cluster["spec"]["node_groups"]):
         return world.request("cluster", "resize", cluster["name"], "--mem-mib", memory)
+    for group in cluster["spec"]["node_groups"]:
+        if group["constraints"] and hold["node"].startswith(group["name"]):
+            return world.request("cluster", "group", "set", cluster["name"], group["name"], "--no-constraints")
     return None
 
 
@@ -211,7 +214,9 @@ class Settling:
         active = [cluster["active_operation"] for cluster in world.clusters.values() if cluster["active_operation"]]
         for operation in [*active, *(each["id"] for each in self.operations)]:
             if ("cancel", operation) not in self.taken and operation not in self.begun:
-                why = world.get(f"/v1/operations/{operation}/why")["answer"]
+                told = world.get(f"/v1/operations/{operation}/why")
+                why = told["answer"]
+                assert told["conditions"] or not why.startswith("Nothing blocks"), f"{operation} waits without a condition"
                 return self.take("cancel", operation, f"does not go on: {why}", self.control, "cancel", operation)
 
     def control(self, verb, operation):

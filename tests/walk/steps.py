@@ -16,6 +16,7 @@ from world import NotNow, Refused
 STEPS = {
     operations.scale: 3, operations.resize: 1.5, operations.restart: 1.5, operations.configure: 1, operations.upgrade: 1,
     operations.suspend: 1.5, operations.resume: 12, operations.proxies: 2, operations.evacuate: 2,
+    operations.groups: 2, operations.constrain: 1.5, operations.redefine: 1.5,
     operations.label: 1, operations.settings: 3, operations.replicas: 4, operations.index_settings: 2,
     operations.close_index: 2, operations.open_indices: 3, operations.policies: 3,
     operations.lifecycle: 3, operations.content: 3, operations.limit: 1.5,

@@ -49,7 +49,7 @@ def pick(dice, choices):
 
 
 def data_nodes(cluster):
-    return [node for node in cluster["nodes"] if node["group"] == "data"]
+    return [node for node in cluster["nodes"] if node["group"] in ("data", "extra")]
 
 
 def count_of(cluster, group="data"):

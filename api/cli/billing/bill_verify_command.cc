@@ -2,7 +2,6 @@
 // alone.
 
 #include <boost/json/array.hpp>
-#include <boost/json/serialize.hpp>
 
 #include <chrono>
 #include <iostream>
@@ -159,11 +158,11 @@ void print(const BillCheck& check, bool is_key_kept) {
   print_digest(check, is_key_kept);
 }
 
-int run(const VerifyOptions& options, bool as_json) {
+int run(const VerifyOptions& options, const Session& session) {
   const auto check = verify(options);
   if (!check) return print_error(check.error());
-  if (as_json) {
-    std::cout << json::serialize(to_json(*check)) << "\n";
+  if (session.json) {
+    session.print_data(to_json(*check));
   } else {
     print(*check, !options.public_key.empty());
   }
@@ -188,8 +187,7 @@ void add_bill_verify(CLI::App& bill, const Session& session, Action& action) {
                       "A copy of the invoice to check: a JSON file from GET /v1/invoices/{invoice}");
   command->add_option("--public-key", options->public_key,
                       "Trusted public key in hexadecimal; the invoice's digest must be signed with it");
-  command->callback(
-      [options, &session, &action] { action = [options, &session] { return run(*options, session.json); }; });
+  command->callback([options, &session, &action] { action = [options, &session] { return run(*options, session); }; });
 }
 
 }  // namespace esaas::api::cli

@@ -2,7 +2,6 @@
 
 #include <fmt/format.h>
 #include <boost/json/array.hpp>
-#include <boost/json/serialize.hpp>
 
 #include <algorithm>
 #include <array>
@@ -12,6 +11,8 @@
 #include <optional>
 
 #include "api/cli/commands.h"
+#include "api/cli/compared_change.h"
+#include "core/base/json_reading.h"
 #include "core/base/url.h"
 #include "core/billing/bill_kind.h"
 #include "core/billing/money.h"
@@ -24,23 +25,16 @@ namespace json = boost::json;
 struct BillingOptions {
   std::string tenant, month, invoice, file, currency, monthly, from;
   std::optional<std::uint32_t> minor_digits;
-  std::vector<std::uint32_t> alerts{80, 100};
+  std::vector<std::uint32_t> alerts;
   ChangeOptions change;
 };
 using Options = std::shared_ptr<BillingOptions>;
-
-void add_books_options(CLI::App& command, ChangeOptions& change) {
-  command.add_option("--reason", change.reason, "Reason for the change, kept in the audit log");
-  command.add_option("--idempotency-key", change.idempotency_key,
-                     "A repeated request with the same key returns the first answer, for 7 days");
-  command.add_flag("--dry-run,-n", change.dry_run, "Show the consequences without changing anything");
-}
 
 std::string tenant_budget(const std::string& tenant) { return "/v1/tenants/" + percent_encode(tenant) + "/budget"; }
 
 int print(const Session& session, const Result<json::object>& answer, const std::string& otherwise) {
   if (!answer) return print_error(answer.error());
-  std::cout << (session.json ? json::serialize(*answer) : otherwise) << "\n";
+  session.print_outcome(*answer, otherwise);
   return kSuccess;
 }
 
@@ -82,8 +76,12 @@ int close(const Session& session, const BillingOptions& options, const json::obj
 }
 
 int set_budget(const Session& session, const BillingOptions& options) {
-  json::array alerts;
-  for (const std::uint32_t percent : options.alerts) alerts.push_back(percent);
+  ChangeOptions change = options.change;
+  const auto now = read_for_change(session, tenant_budget(options.tenant), change);
+  if (!now) return print_error(now.error());
+  json::array alerts(options.alerts.begin(), options.alerts.end());
+  if (alerts.empty()) alerts = array_at(*now, {"budget", "alert_percents"});
+  if (alerts.empty()) alerts = json::array{80, 100};  // the route has no default
   json::object body{{"currency", options.currency}, {"alert_percents", std::move(alerts)}};
   if (options.minor_digits) {
     std::uint64_t minor = 0;
@@ -99,7 +97,7 @@ int set_budget(const Session& session, const BillingOptions& options) {
   } else {
     body["monthly"] = options.monthly;
   }
-  const auto answer = send_change(session, options.change, "PUT", tenant_budget(options.tenant), body);
+  const auto answer = send_and_compare(session, change, "PUT", tenant_budget(options.tenant), body);
   const bool is_told = answer && answer->contains("monthly");
   return print(session, answer,
                done_or_not(options.change, "the budget" + (is_told ? " of " + cell(*answer, "monthly") + " " +
@@ -203,7 +201,7 @@ int print_bills(const Session& session, const std::string& target) {
   const auto items = session.list(target, 0);
   if (!items) return print_error(items.error());
   if (session.json) {
-    std::cout << json::serialize(*items) << "\n";
+    session.print_data(*items);
     return kSuccess;
   }
   for (const json::value& bill : *items) {
@@ -218,7 +216,7 @@ int print_bills(const Session& session, const std::string& target) {
     const json::object& bill = item.as_object();
     std::cout << cell(bill, "tenant") << " " << cell(bill, "month") << ": ";
     if (bill.at("currency").as_string().empty()) {
-      std::cout << "there were no prices: see esaas prices publish\n";
+      std::cout << "there were no prices: see esaas bill price set\n";
     } else {
       std::cout << cell(bill, "total") << " " << cell(bill, "currency") << "\n";
     }
@@ -237,14 +235,14 @@ void add_prices(CLI::App& app, Session& session, Action& action) {
   auto* command = prices->add_subcommand("publish", "Publish a price list, valid from now or a later time");
   command->add_option("file,--file,-f", options->file, "YAML or JSON in the format of POST /v1/price-lists")
       ->required();
-  add_books_options(*command, options->change);
+  add_logged_change_options(*command, options->change);
   command->callback(
       [options, &session, &action] { action = [options, &session] { return publish(session, *options); }; });
   auto ended = std::make_shared<BillingOptions>();
   auto* end = prices->add_subcommand("end", "End a tenant's own prices; the general price list applies again");
   end->add_option("tenant", ended->tenant, "The tenant")->required();
   end->add_option("--from", ended->from, "A future RFC 3339 time; default: now");
-  add_books_options(*end, ended->change);
+  add_logged_change_options(*end, ended->change);
   end->callback([ended, &session, &action] { action = [ended, &session] { return end_own_prices(session, *ended); }; });
 }
 
@@ -291,7 +289,7 @@ void add_closing(CLI::App& bill, Session& session, Action& action) {
   auto* command = bill.add_subcommand("close", "Close a tenant's month and create its final invoice");
   command->add_option("tenant", closed->tenant, "The tenant")->required();
   command->add_option("month", closed->month, "Month, for example 2026-11")->required();
-  add_books_options(*command, closed->change);
+  add_logged_change_options(*command, closed->change);
   command->callback([closed, &session, &action] {
     action = [closed, &session] {
       return close(session, *closed, {{"tenant", closed->tenant}, {"month", closed->month}});
@@ -300,7 +298,7 @@ void add_closing(CLI::App& bill, Session& session, Action& action) {
   auto corrected = std::make_shared<BillingOptions>();
   auto* correct = bill.add_subcommand("correct", "Correct the invoice of a closed month from the log");
   correct->add_option("invoice", corrected->invoice, "Invoice to correct")->required();
-  add_books_options(*correct, corrected->change);
+  add_logged_change_options(*correct, corrected->change);
   correct->callback([corrected, &session, &action] {
     action = [corrected, &session] { return close(session, *corrected, {{"corrects", corrected->invoice}}); };
   });
@@ -310,7 +308,7 @@ void add_closing(CLI::App& bill, Session& session, Action& action) {
 
 void add_billing_commands(CLI::App& app, Session& session, Action& action) {
   add_prices(app, session, action);
-  auto* bill = app.add_subcommand("bill", "Show, close and verify bills");
+  auto* bill = app.add_subcommand("bill", "Set prices; show, close and verify bills");
   bill->require_subcommand(1);
   add_looks(*bill, session, action);
   add_closing(*bill, session, action);
@@ -334,21 +332,21 @@ void add_tenant_budget(CLI::App& tenant, Session& session, Action& action) {
     };
   });
   auto options = std::make_shared<BillingOptions>();
-  auto* set = budget->add_subcommand("set", "Replace the budget");
+  auto* set = budget->add_subcommand("set", "Set the budget; what is not named stays");
   set->add_option("tenant", options->tenant, "The tenant")->required();
   set->add_option("monthly", options->monthly, "Amount, for example 1999 or 19.99")->required();
   set->add_option("--currency", options->currency, "ISO 4217 code")->required();
   set->add_option("--minor-digits", options->minor_digits,
                   "The currency's digits; monthly is then in its smallest unit, like cents");
-  set->add_option("--alert", options->alerts, "Send an alert at these percentages of the budget")
-      ->capture_default_str();
-  add_books_options(*set, options->change);
+  set->add_option("--alert", options->alerts,
+                  "Send an alert at these percentages of the budget; default: as they are, or 80 100");
+  add_logged_change_options(*set, options->change);
   set->callback(
       [options, &session, &action] { action = [options, &session] { return set_budget(session, *options); }; });
   auto removed = std::make_shared<BillingOptions>();
   auto* remove = budget->add_subcommand("remove", "Remove the budget");
   remove->add_option("tenant", removed->tenant, "The tenant")->required();
-  add_books_options(*remove, removed->change);
+  add_logged_change_options(*remove, removed->change);
   remove->callback([removed, &session, &action] {
     action = [removed, &session] {
       return print(session, send_change(session, removed->change, "DELETE", tenant_budget(removed->tenant), {}),

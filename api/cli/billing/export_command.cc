@@ -13,6 +13,7 @@
 #include <iostream>
 #include <memory>
 #include <optional>
+#include <set>
 #include <vector>
 
 #include "api/cli/commands.h"
@@ -250,7 +251,7 @@ Result<void> compare(const Session& session, const ExportOptions& options) {
 Result<void> write_workbook(const Session& session, ExportOptions options) {
   if (options.output.empty() || options.resumes || options.is_compressed) {
     return fail(ErrorCode::kInvalidArgument,
-                "format: xlsx needs an output file (-o) and does not support --resume or --zstd", "format",
+                "format: xlsx needs an output file (--out) and does not support --resume or --zstd", "format",
                 "whole_file");
   }
   ESAAS_TRY(const auto client, session.connect());
@@ -289,6 +290,7 @@ Result<void> write_file(const Session& session, const ExportOptions& options) {
 }
 
 int run(const Session& session, const ExportOptions& options) {
+  if (options.output.empty() && options.resumes) session.no_effect("--resume", "without --out");
   if (options.output.empty() && options.format != kWorkbook) return print_stream(session, target_of(options));
   const auto done = write_file(session, options);
   if (done) return kSuccess;
@@ -309,7 +311,19 @@ void add_export_commands(CLI::App& app, const Session& session, Action& action) 
   command
       ->add_option("--format", options->format, "csv, jsonl, cloudevents, focus, focus-1.1, or xlsx for spreadsheets")
       ->capture_default_str();
-  command->add_option("--output,-o", options->output, "Output file; default: standard output");
+  auto* out = command->add_option("--out", options->output, "Output file; default: standard output");
+  // -o was released as the file here, and is the format everywhere else.
+  const auto file_or_format = [options, command, out, &session](const std::string& text) {
+    if (!std::set<std::string>{"json", "csv", "yaml", "table", "wide"}.contains(text)) {
+      if (out->count() > 0) throw CLI::ExcludesError("--out", "-o FILE");
+      options->output = text;
+    } else if (command->count("--format") == 0 && (text == "json" || text == "csv")) {
+      options->format = text == "json" ? "jsonl" : "csv";
+    } else {
+      session.no_effect("--output", "on this output: use --format, and --out for a file");
+    }
+  };
+  command->add_option_function<std::string>("--output,-o", file_or_format)->group("");
   command->add_flag("--resume", options->resumes, "Continue an interrupted export at the end of the file");
   command->add_flag("--zstd", options->is_compressed, "Compress the file with zstd");
   command->add_option("--from,--since", options->from,

@@ -1,12 +1,11 @@
 // esaas bill terms|credit|charge|bookings|seller|print: what is owed besides the prices of use, and the printed invoice
 
-#include <boost/json/serialize.hpp>
-
 #include <iostream>
 #include <memory>
 #include <string>
 
 #include "api/cli/commands.h"
+#include "api/cli/compared_change.h"
 #include "core/base/url.h"
 
 namespace esaas::api::cli {
@@ -20,21 +19,14 @@ struct TermsOptions {
 };
 using Options = std::shared_ptr<TermsOptions>;
 
-void add_reasoned_change_options(CLI::App& command, ChangeOptions& change) {
-  command.add_option("--reason", change.reason, "Reason for the change, kept in the audit log")->required();
-  command.add_option("--idempotency-key", change.idempotency_key,
-                     "A repeated request with the same key returns the first answer, for 7 days");
-  command.add_flag("--dry-run,-n", change.dry_run, "Show the consequences without changing anything");
-}
-
 std::string terms_path(const std::string& tenant) { return "/v1/tenants/" + percent_encode(tenant) + "/billing-terms"; }
 
 int change_terms(const Session& session, const TermsOptions& options, std::string_view method,
                  const std::string& target, const json::object& body, const std::string& what) {
-  const auto answer = send_change(session, options.change, method, target, body);
+  const auto answer = send_and_compare(session, options.change, method, target, body);
   if (!answer) return print_error(answer.error());
   const std::string outcome = options.change.dry_run ? "nothing is changed; would be accepted: " : "accepted: ";
-  std::cout << (session.json ? json::serialize(*answer) : outcome + what) << "\n";
+  session.print_outcome(*answer, outcome + what);
   return kSuccess;
 }
 
@@ -70,7 +62,7 @@ void add_booking(CLI::App& bill, Session& session, Action& action, bool is_credi
   command->add_option("amount", options->amount, "In the currency's own unit, like 12.50")->required();
   command->add_option("--currency", options->currency, "ISO 4217 code; must match the tenant's prices")->required();
   command->add_option("--text", options->text, "Text shown on the invoice")->required();
-  add_reasoned_change_options(*command, options->change);
+  add_logged_change_options(*command, options->change)->required();
   command->callback([options, &session, &action, is_credit] {
     action = [options, &session, is_credit] { return book(session, *options, is_credit); };
   });
@@ -80,14 +72,14 @@ void add_terms(CLI::App& bill, Session& session, Action& action) {
   auto* terms = bill.add_subcommand("terms", "Manage discounts, minimum, taxes and address of a tenant");
   terms->require_subcommand(1);
   auto shown = std::make_shared<TermsOptions>();
-  auto* get = terms->add_subcommand("get", "As JSON");
+  auto* get = terms->add_subcommand("get", "Show the billing terms, as JSON");
   get->add_option("tenant", shown->tenant, "The tenant")->required();
   get->callback([shown, &session, &action] {
     action = [shown, &session] {
       const auto found = session.get(terms_path(shown->tenant));
       if (!found) return print_error(found.error());
       if (found->contains("warning")) std::cerr << cell(*found, "warning") << "\n";
-      std::cout << json::serialize(found->contains("terms") ? found->at("terms") : json::value(json::object())) << "\n";
+      session.print_data(found->contains("terms") ? found->at("terms") : json::value(json::object()));
       return static_cast<int>(kSuccess);
     };
   });
@@ -96,7 +88,7 @@ void add_terms(CLI::App& bill, Session& session, Action& action) {
   set->add_option("tenant", options->tenant, "The tenant")->required();
   set->add_option("file", options->file, "The terms as JSON, as PUT /v1/tenants/TENANT/billing-terms takes them")
       ->required();
-  add_reasoned_change_options(*set, options->change);
+  add_logged_change_options(*set, options->change)->required();
   set->callback([options, &session, &action] {
     action = [options, &session] {
       return put_file(session, *options, terms_path(options->tenant), "the terms of tenant " + options->tenant);
@@ -106,10 +98,10 @@ void add_terms(CLI::App& bill, Session& session, Action& action) {
 
 void add_seller(CLI::App& bill, Session& session, Action& action) {
   auto options = std::make_shared<TermsOptions>();
-  auto* command = bill.add_subcommand("seller", "Set the seller on all invoices");
+  auto* command = bill.add_subcommand("seller", "Replace the seller on all invoices");
   command->add_option("file", options->file, R"(JSON: {"name":"...","address":["..."],"tax_number":"..."})")
       ->required();
-  add_reasoned_change_options(*command, options->change);
+  add_logged_change_options(*command, options->change)->required();
   command->callback([options, &session, &action] {
     action = [options, &session] { return put_file(session, *options, "/v1/seller", "the seller"); };
   });

@@ -10,21 +10,25 @@
 #include <iostream>
 #include <memory>
 
+#include "api/cli/clusters/patch.h"
 #include "api/cli/commands.h"
+#include "api/cli/unit_text.h"
 #include "core/base/json_reading.h"
 #include "core/base/text.h"
-#include "core/base/units.h"
 #include "core/base/url.h"
+#include "core/definition/changes.h"
 
 namespace esaas::api::cli {
 namespace {
 
 namespace json = boost::json;
+using definition::windows_in_words;
 
 constexpr std::array<std::string_view, 7> kDays{"mon", "tue", "wed", "thu", "fri", "sat", "sun"};
 
 struct CalendarOptions {
-  std::string tenant, cluster, time_zone, from, until, lasting, freeze;
+  std::string tenant, cluster, time_zone, from, until, freeze;
+  std::optional<std::uint64_t> lasts_s;
   std::vector<std::string> windows;
   bool is_fleet = false;
   bool only_planned = false;
@@ -62,21 +66,8 @@ Result<json::object> window_of(std::string_view text) {
   return json::object{{"days", std::move(days)}, {"from", hours[0]}, {"until", hours[1]}};
 }
 
-std::string windows_in_words(const json::object& windows) {
-  std::vector<std::string> parts;
-  for (const json::value& window : array_at(windows, {"items"})) {
-    std::vector<std::string> days;
-    for (const json::value& day : array_at(window, {"days"})) days.push_back(text_at(day));
-    if (days.size() == kDays.size()) days = {"daily"};
-    parts.push_back(
-        fmt::format("{} {}-{}", fmt::join(days, ","), text_at(window, {"from"}), text_at(window, {"until"})));
-  }
-  return parts.empty() ? "always" : fmt::format("{} ({})", fmt::join(parts, "; "), text_at(windows, {"time_zone"}));
-}
-
 std::string windows_path(const CalendarOptions& options) {
-  return options.cluster.empty() ? "/v1/tenants/" + percent_encode(options.tenant) + "/windows"
-                                 : cluster_path(options.cluster, "/windows");
+  return "/v1/tenants/" + percent_encode(options.tenant) + "/windows";
 }
 
 /// Those that apply: a cluster without its own has its tenant's.
@@ -93,15 +84,19 @@ int set_windows(const Session& session, const CalendarOptions& options) {
     if (!window) return print_error(window.error());
     items.push_back(std::move(*window));
   }
-  const auto before = read_windows(session, options);
-  if (!before) return print_error(before.error());
-  const std::string time_zone =
-      options.time_zone.empty() && !items.empty() ? text_at(*before, {"time_zone"}) : options.time_zone;
-  if (options.change.dry_run && !session.json) std::cout << session.prose("until now: " + windows_in_words(*before));
-  const std::string done =
+  Patch patch;
+  patch.change = options.change;
+  patch.change.done =
       items.empty() ? "the windows are removed" : "the windows are set; `esaas calendar` shows when they open";
-  return run_logged_change(session, options.change, "PUT", windows_path(options),
-                           {{"items", std::move(items)}, {"time_zone", time_zone}}, done);
+  json::object windows{{"items", items}};
+  if (!options.time_zone.empty()) windows["time_zone"] = options.time_zone;
+  patch.cluster = options.cluster;
+  if (!patch.cluster.empty()) return run_patch(session, patch, {"windows"}, windows, "");
+  const auto before = read_for_change(session, windows_path(options), patch.change);
+  if (!before) return print_error(before.error());
+  if (!items.empty()) windows.emplace("time_zone", text_at(*before, {"time_zone"}));
+  patch.change.told = "windows from " + windows_in_words(*before) + " to " + windows_in_words(windows);
+  return run_change(session, patch.change, "PUT", windows_path(options), windows);
 }
 
 int show_windows(const Session& session, const CalendarOptions& options) {
@@ -143,21 +138,17 @@ int add_freeze(const Session& session, const CalendarOptions& options) {
   json::object body;
   for (const auto& [name, value] : {std::pair{"tenant", options.tenant},
                                     {"cluster", options.cluster},
-                                    {"begins_at", options.from},
-                                    {"expires_at", options.until}}) {
+                                    {"begins_at", from_local_time(options.from)},
+                                    {"expires_at", from_local_time(options.until)}}) {
     if (!value.empty()) body[name] = value;
   }
   if (options.is_fleet) body["fleet"] = true;
-  if (!options.lasting.empty()) {
-    const auto seconds = parse_in(Unit::kSeconds, options.lasting);
-    if (!seconds) return print_error(seconds.error());
-    body["lasts_s"] = *seconds;
-  }
+  if (options.lasts_s) body["lasts_s"] = *options.lasts_s;
   if (options.change.dry_run || session.json)
     return run_logged_change(session, options.change, "POST", "/v1/freezes", body, "");
   const auto answer = send_change(session, options.change, "POST", "/v1/freezes", body);
   if (!answer) return print_error(answer.error());
-  std::cout << fmt::format("freeze {0} is declared; to end it early: esaas freeze lift {0}\n",
+  std::cout << fmt::format("freeze {0} is declared; to end it early: esaas freeze delete {0}\n",
                            number_at(*answer, {"seq"}));
   return kSuccess;
 }
@@ -230,10 +221,10 @@ void add_calendar_commands(CLI::App& app, Session& session, Action& action) {
   freeze->require_subcommand(1);
   auto* declare = add(*freeze, "add", "Declare a freeze; healing goes on", add_freeze);
   add_owner(*declare, *options)->add_flag("--fleet", options->is_fleet, "Of all clusters");
-  declare->add_option("--from", options->from, "Its begin, as RFC 3339 or a date in UTC; default: now");
+  declare->add_option("--from", options->from, "Its begin, as a local time, RFC 3339 or a date in UTC; default: now");
   auto* end = declare->add_option_group("Its end");
-  end->add_option("--until", options->until, "RFC 3339, or a date in UTC");
-  end->add_option("--for", options->lasting, "A duration such as 4h or 7d");
+  end->add_option("--to,--until", options->until, "A local time, RFC 3339, or a date in UTC");
+  end->add_option("--for", options->lasts_s, "A duration such as 4h or 7d")->transform(in_unit(Unit::kSeconds));
   end->require_option(1);
   add_reason(*declare, *options)->required();
   add(*freeze, "list", "List the freezes that have not expired", list_freezes)

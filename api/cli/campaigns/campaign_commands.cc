@@ -10,6 +10,7 @@
 #include "api/cli/campaigns/campaign_wait.h"
 #include "api/cli/commands.h"
 #include "api/cli/data_file.h"
+#include "api/cli/unit_text.h"
 #include "core/base/json_reading.h"
 #include "core/base/proto_json.h"
 
@@ -76,8 +77,6 @@ int start(const Session& session, const CampaignOptions& options, const std::str
   json::object waves = object_at(body, {"waves"});
   for (const auto& [field, value] : options.waves) {
     if (value) waves[field] = *value;
-    if (value == 0U && field != "rejections_per_minute_max")
-      std::cerr << "esaas: waves." << field << " cannot be 0: its default applies\n";
   }
   if (!options.watch.empty()) waves["watch_s"] = options.watch;
   if (!options.canaries.empty()) waves["canaries"] = json::array(options.canaries.begin(), options.canaries.end());
@@ -85,6 +84,10 @@ int start(const Session& session, const CampaignOptions& options, const std::str
   if (options.confirm) body["confirm"] = *options.confirm;
   auto answer = send_change(session, options.change, "POST", path, body);
   if (!answer) return print_error(answer.error());
+  for (const auto& [field, value] : options.waves) {
+    if (value == 0U && field != "rejections_per_minute_max")
+      session.note("waves." + field + " cannot be 0: its default applies");
+  }
   if (options.change.dry_run) return print_outlook(session, std::move(*answer));
   const std::string id = text_at(*answer, {"campaign_id"});
   if (const std::int64_t left_out = number_at(*answer, {"left_out"}); left_out > 0)
@@ -111,7 +114,9 @@ int start_for_clusters(const Session& session, const CampaignOptions& options, j
                         {"version", options.version}};
   const bool selects = !options.tenants.empty() || !options.names.empty() || !options.labels.empty() ||
                        !options.engine.empty() || !options.version.empty();
-  if (!selects && !options.is_all) return refuse_all("clusters by --tenant, --label, --engine, --version or --cluster");
+  if (!selects && !options.is_all) return refuse_all("clusters by --tenant, --label, --engine, --running or --cluster");
+  if (selects && options.is_all) session.no_effect("--all", "with a selection");
+  selector["all"] = !selects;
   return start(session, options, "/v1/campaigns", {{"selector", given(selector)}, {"request", std::move(request)}});
 }
 
@@ -126,6 +131,8 @@ int start_request(const Session& session, const CampaignOptions& options) {
 int start_for_agents(const Session& session, const CampaignOptions& options) {
   if (options.names.empty() && options.labels.empty() && !options.is_all)
     return refuse_all("agents by --agent or --attribute");
+  if (options.is_all && !(options.names.empty() && options.labels.empty()))
+    session.no_effect("--all", "with a selection");
   json::object work{{"agents", json::array(options.names.begin(), options.names.end())},
                     {"attributes", labels_of(options.labels)},
                     {"by", options.by == "zone" ? "@zone" : options.by},
@@ -189,7 +196,7 @@ int show(const Session& session, const CampaignOptions& options) {
                                                   {"finished", "campaign.finished_at"}})
     text += field(*shown, column);
   for (const std::string& line : standing_lines(*shown)) text += line + "\n";
-  std::cout << session.prose(text) << "\n";
+  (session.output == "csv" ? std::cerr : std::cout) << session.prose(text) << "\n";
   return print_steps(session, options);
 }
 
@@ -206,10 +213,11 @@ void add_wave_options(CLI::App& command, CampaignOptions& options, bool is_for_c
   add_change_options(command, options.change);
   command.remove_option(command.get_option("--if-match"));
   command.get_option("--wait")->description("Show the waves until the campaign has ended or is paused");
-  command.get_option("--timeout")->description("Timeout of --wait in seconds; 0: none");
+  command.get_option("--timeout")->description("Timeout of --wait; 0: none");
   command.add_option("--wave-max", options.waves["size_max"], "Size of the largest wave; default 100");
-  command.add_option("--watch", options.watch,
-                     "How long each wave is watched before the next, such as 15m; default 5m");
+  command
+      .add_option("--watch", options.watch, "How long each wave is watched before the next, such as 15m; default 5m")
+      ->transform(in_unit(Unit::kSeconds));
   command.add_option("--latency-percent", options.waves["latency_percent_max"],
                      "Pause above this share of the latency before; default 200");
   command.add_option("--rejections", options.waves["rejections_per_minute_max"],
@@ -220,7 +228,8 @@ void add_wave_options(CLI::App& command, CampaignOptions& options, bool is_for_c
                      "Clusters of one tenant that change at once; default 5");
   command.add_option("--per-agent", options.waves["per_agent_max"],
                      "Clusters on one agent that change at once; default 2");
-  command.add_option("--confirm", options.confirm, "The number of clusters, where the dry run asks for a confirmation");
+  command.add_option("--confirm-count,--confirm", options.confirm,
+                     "The number of clusters, where the dry run asks for a confirmation");
 }
 
 void add_list_option(CLI::App& command, const std::string& name, std::vector<std::string>& values,
@@ -232,7 +241,8 @@ void add_selector(CLI::App& command, CampaignOptions& options) {
   add_list_option(command, "--tenant", options.tenants, "Only this tenant's clusters");
   add_list_option(command, "--label", options.labels, "Only clusters with this label: KEY or KEY=VALUE");
   command.add_option("--engine", options.engine, "Only elasticsearch, or only opensearch");
-  command.add_option("--version", options.version, "Only this version, such as 7.17, or a range such as '<7.17.28'");
+  command.add_option("--running,--version", options.version,
+                     "Only this version, such as 7.17, or a range such as '<7.17.28'");
   add_list_option(command, "--cluster", options.names, "Only this cluster");
   command.add_flag("--all", options.is_all, "All clusters that you may change");
   add_list_option(command, "--canary", options.canaries, "A cluster of the first wave");
@@ -247,7 +257,7 @@ void add_starts(CLI::App& campaign, const Options& options, Session& session, Ac
                 of, asked, {{"upgrade", json::object{{"version", asked.subject}, {"repository", asked.repository}}}});
           });
   upgrade->add_option("to", options->subject, "The new version")->required();
-  upgrade->add_option("--snapshot-to", options->repository,
+  upgrade->add_option("--repository,--snapshot-to", options->repository,
                       "Snapshot each cluster into its repository of this name first");
   auto* restart = add(campaign, "restart", "Restart the nodes of many clusters in waves", options, session, action,
                       [](const Session& of, const CampaignOptions& asked) {
@@ -258,7 +268,8 @@ void add_starts(CLI::App& campaign, const Options& options, Session& session, Ac
                    [](const Session& of, const CampaignOptions& asked) {
                      return start_for_clusters(of, asked, {{"move", json::object{{"platform", asked.subject}}}});
                    });
-  move->add_option("--to", options->subject, "Platform from `esaas platforms`")->required();
+  move->add_option("--platform,--to", options->subject, "Platform from `esaas installation show --platforms`")
+      ->required();
   auto* any = add(campaign, "start", "Apply a request of any kind to many clusters in waves", options, session, action,
                   start_request);
   any->add_option("request", options->subject,
@@ -273,8 +284,10 @@ void add_starts(CLI::App& campaign, const Options& options, Session& session, Ac
   agents->add_flag("--all", options->is_all, "All agents");
   agents->add_option("--by", options->by,
                      "Agents that may be down together: an attribute such as rack, or zone; default: one at a time");
-  agents->add_option("--reboot", options->reboot,
-                     "Nodes stop and wait so long, such as 10m; default: they move to other agents");
+  agents
+      ->add_option("--reboot", options->reboot,
+                   "Nodes stop and wait so long, such as 10m; default: they move to other agents")
+      ->transform(in_unit(Unit::kSeconds));
   agents->add_flag("--manual-return", options->manual_return, "An agent is back only with `esaas agent return`");
   add_list_option(*agents, "--canary", options->canaries, "An agent of the first wave");
   add_wave_options(*agents, *options, false);
@@ -346,7 +359,7 @@ void add_campaign_commands(CLI::App& app, Session& session, Action& action) {
                   return print_ready_agents(of, asked.campaign, asked.change.timeout_s);
                 });
   for (CLI::App* command : {wait, ready})
-    command->add_option("--timeout", options->change.timeout_s, "Seconds; default: none");
+    command->add_option("--timeout", options->change.timeout_s, "How long to wait; default: for ever");
   add_controls(*campaign, options, session, action);
   auto* undo = about_one("undo", "Undo all that can be undone of a campaign that has ended, in waves", start_undo);
   add_wave_options(*undo, *options, true);

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "api/cli/preview_text.h"
 #include "core/base/json_reading.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
@@ -53,6 +54,11 @@ void describe_outlook(json::array& items) {
   for (json::value& value : items) {
     json::object& item = value.as_object();
     std::string what = item.contains("nodes") ? nodes_in_words(object_at(item, {"nodes"})) : "";
+    if (std::string harm = harm_in_words(item); !harm.empty()) {
+      harm.front() = static_cast<char>(std::toupper(harm.front()));
+      what = fmt::format("{}. {}", harm, what);
+    }
+    if (json_at(item, {"fit", "fits"}) == json::value(false)) what += " " + text_at(item, {"fit", "text"});
     if (item.contains("why")) what += (what.empty() ? "" : " ") + text_at(item, {"why"});
     if (is_true(item, {"waits_for_calendar"})) what += " It waits for a window or the end of a freeze.";
     const std::string name = text_at(item, {item.contains("hostname") ? "hostname" : "target"});
@@ -78,8 +84,10 @@ std::string outlook_summary(const json::object& preview) {
                 : fmt::format("A month of these clusters costs {} {} instead of {}.\n", after,
                               text_at(cost, {"currency"}), before);
   }
+  for (const json::value& sentence : array_at(preview, {"consequences"})) text += text_at(sentence) + "\n";
+  for (const std::string& line : impact_lines(preview)) text += line + "\n";
   if (is_true(preview, {"needs_confirmation"}))
-    text += fmt::format("This needs a confirmation: add --confirm {}.\n", number_at(preview, {"total"}));
+    text += fmt::format("This needs a confirmation: add --confirm-count {}.\n", number_at(preview, {"total"}));
   return text;
 }
 

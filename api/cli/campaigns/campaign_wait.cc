@@ -39,7 +39,7 @@ void tell_refusals(const Session& session, const std::string& campaign, std::int
     std::cerr << session.prose(text_at(step, {"target", "name"}) + " refused: " + why);
   }
   if (std::cmp_greater(count, kTold))
-    std::cerr << "All of them: esaas campaign steps " << campaign << " --status refused\n";
+    std::cerr << "All of them: esaas campaign show " << campaign << " --steps --status refused\n";
 }
 
 std::string way_on(const std::string& campaign) {
@@ -73,8 +73,9 @@ std::optional<int> tell_if_over(const Session& session, const std::string& agent
   }
   if (stage != "ready") return std::nullopt;
   const std::string deadline = to_the_second(text_at(downtime, {"until_at"}));
-  std::cout << session.prose("agent " + agent + " is safe to stop" +
-                             (deadline.empty() ? "" : ", and must be back by " + deadline));
+  std::cout << (session.json ? session.data_text(downtime)
+                             : session.prose("agent " + agent + " is safe to stop" +
+                                             (deadline.empty() ? "" : ", and must be back by " + deadline)));
   return kSuccess;
 }
 

@@ -4,7 +4,6 @@
 #include <unistd.h>
 
 #include <boost/json/array.hpp>
-#include <boost/json/serialize.hpp>
 
 #include <algorithm>
 #include <array>
@@ -16,6 +15,7 @@
 #include "api/cli/clusters/settings_text.h"
 #include "api/cli/commands.h"
 #include "api/cli/data_file.h"
+#include "api/cli/preview_text.h"
 #include "api/cli/yaml_text.h"
 #include "core/base/json_reading.h"
 #include "core/base/proto_json.h"
@@ -30,13 +30,13 @@ namespace json = boost::json;
 
 constexpr const char* kHelpForEditing =
     "# A label, setting, plugin, companion or autoscaled group that is deleted under its heading is removed.\n"
-    "# Anything else that is deleted stays as it is, also a whole section with its heading. Remove proxies by\n"
-    "# `count: 0`, Kibana by `kibana: false`, and a member of an autoscaling policy by `null`.\n";
+    "# So is a node group, with --confirm NAME. Other values stay when deleted, as does a section with its heading.\n"
+    "# Remove proxies by `count: 0`, Kibana by `kibana: false`, and a member of an autoscaling policy by `null`.\n";
 
 struct ApplyOptions {
   std::string file;
   bool is_confirmed = false;
-  std::vector<std::string> confirmed;  ///< clusters that may stop at once, or lose indices
+  std::vector<std::string> confirmed;  ///< clusters that may stop at once, or lose groups or indices
   ChangeOptions change;
 };
 
@@ -131,6 +131,7 @@ Result<std::vector<Planned>> plan(const Session& session, const ApplyOptions& op
     json::object cluster = value.is_object() ? std::move(value.get_object()) : json::object();
     if (is_shown_whole(cluster)) ESAAS_CHECK(take_definition(cluster));
     make_lists(cluster);
+    ESAAS_CHECK(read_content_items(cluster.if_contains("content"), file.path));
     auto preview = send_file(session, options, look, cluster);
     if (preview) {
       all.push_back({std::move(cluster), std::move(*preview)});
@@ -159,18 +160,41 @@ json::array steps_of(const std::vector<Planned>& all) {
       json::object& step = steps.emplace_back(value).as_object();
       step.erase("preview");
       step["cluster"] = planned.preview.at("cluster");
+      step["impact"] = object_at(value, {"preview", "impact"});
       step["consequences"] = std::move(consequences);
     }
   }
   return steps;
 }
 
-void print_plan(const Session& session, const json::array& steps) {
+void print_plan(const Session& session, const Planned& planned) {
+  const json::array steps = steps_of({planned});
+  if (steps.empty()) return;
   for (const json::value& step : steps) {
     std::cout << cell(step.as_object(), "cluster") << ": " << cell(step.as_object(), "what") << "\n";
     for (const json::value& sentence : array_at(step, {"consequences"}))
       std::cout << session.prose("    " + text_at(sentence));
   }
+  for (const std::string& line : impact_lines(planned.preview)) std::cout << session.prose(line);
+}
+
+/// The definition does not know what somebody has changed in the engine. Whether there is such content.
+bool report_drift(const Session& session, const Planned& planned) {
+  const auto sets_content = [](const json::value& step) { return !json_at(step, {"request", "content"}).is_null(); };
+  if (!planned.cluster.contains("content") || !planned.preview.contains("etag") ||
+      std::ranges::any_of(array_at(planned.preview, {"steps"}), sets_content))
+    return false;
+  const std::string name = cell(planned.cluster, "name");
+  const json::object content = session.get(cluster_path(name, "/content")).value_or(json::object());
+  bool has_drifted = false;
+  for (const json::value& item : array_at(content, {"items"})) {
+    if (string_at(item, {"status"}) != "drifted") continue;
+    has_drifted = true;
+    std::cerr << session.prose(name + ": " + text_at(item, {"kind"}) + " " + text_at(item, {"name"}) +
+                               " has drifted in the engine: " + text_at(item, {"drift"}));
+  }
+  if (has_drifted) std::cerr << name << ": to put it back: esaas cluster content repair " << name << "\n";
+  return has_drifted;
 }
 
 bool is_agreed(std::size_t count) {
@@ -195,11 +219,11 @@ int wait_for_unchanged(const Session& session, const ApplyOptions& options, cons
 }
 
 /// Each cluster takes all of its steps or none. What a person has agreed to is not done to a cluster that has changed.
-int submit(const Session& session, const ApplyOptions& options, const std::vector<Planned>& all) {
+int submit(const Session& session, const ApplyOptions& options, std::vector<Planned>& all) {
   int code = kSuccess;
   std::vector<std::string> accepted;
   json::array answers;
-  for (const Planned& planned : all) {
+  for (Planned& planned : all) {
     if (array_at(planned.preview, {"steps"}).empty()) continue;
     const std::string name = cell(planned.cluster, "name");
     ChangeOptions change = options.change;
@@ -210,6 +234,10 @@ int submit(const Session& session, const ApplyOptions& options, const std::vecto
       code = std::max(code, print_error(answer.error()));
       continue;
     }
+    // Only now have passwords been compared.
+    planned.preview = *answer;
+    if (array_at(*answer, {"steps"}).empty() && !answer->contains("replayed"))
+      std::cerr << name << ": no differences\n";
     for (const json::value& id : array_at(*answer, {"operations"})) {
       const std::string& operation = accepted.emplace_back(text_at(id));
       const json::object one{{"operation_id", operation},
@@ -219,7 +247,7 @@ int submit(const Session& session, const ApplyOptions& options, const std::vecto
       if (!session.json) std::cout << operation << " accepted for " << name << "\n";
     }
   }
-  if (session.json) std::cout << json::serialize(answers) << "\n";
+  if (session.json) session.print_data(answers);
   if (!options.change.wait) return code;
   for (const std::string& operation : accepted)
     code = std::max(code, wait_for_operation(session, operation, options.change.timeout_s));
@@ -227,20 +255,24 @@ int submit(const Session& session, const ApplyOptions& options, const std::vecto
 }
 
 int apply(const Session& session, const ApplyOptions& options) {
-  const auto all = plan(session, options);
+  auto all = plan(session, options);
   if (!all) return print_error(all.error());
+  bool has_drifted = false;
   for (const Planned& planned : *all) {
+    has_drifted = report_drift(session, planned) || has_drifted;
     for (const json::value& note : array_at(planned.preview, {"notes"}))
       std::cerr << session.prose(cell(planned.cluster, "name") + ": " + text_at(note));
   }
   const json::array steps = steps_of(*all);
   if (session.json && options.change.dry_run) {
-    std::cout << json::serialize(steps) << "\n";
+    session.print_data(steps);
     return kSuccess;
   }
-  if (!session.json) print_plan(session, steps);
+  for (const Planned& planned : *all) {
+    if (!session.json) print_plan(session, planned);
+  }
   if (steps.empty()) {
-    std::cerr << "No differences.\n";
+    std::cerr << (has_drifted ? "The definitions are as the file has them.\n" : "No differences.\n");
     return wait_for_unchanged(session, options, *all);
   }
   if (options.change.dry_run) return kSuccess;
@@ -259,18 +291,13 @@ int apply(const Session& session, const ApplyOptions& options) {
 
 /// The file stays if it was not applied, so that nothing typed is lost.
 int edit(const Session& session, const std::string& cluster, ApplyOptions& options) {
-  // The ETag first: a change between the two requests is then a conflict.
-  ChangeOptions look;
-  look.dry_run = true;
-  const auto unchanged = send_file(session, options, look, {{"name", cluster}});
-  if (!unchanged) return print_error(unchanged.error());
-  options.change.if_match = text_at(*unchanged, {"etag"});
-  const auto before = session.get(cluster_path(cluster, "/definition?form=file"));
+  const auto before = read_for_change(session, cluster_path(cluster, "/definition?form=file"), options.change);
   if (!before) return print_error(before.error());
   const auto file = edit_in_editor(cluster + ".yaml", kHelpForEditing + to_yaml(*before));
   if (!file) return print_error(file.error());
   options.file = file->string();
-  look.if_match = options.change.if_match;
+  ChangeOptions look = options.change;
+  look.dry_run = true;
   if (const auto still = send_file(session, options, look, {{"name", cluster}}); !still) {
     const int refused = print_error(still.error());
     std::cerr << "Edit it again. Your version is in " << options.file << "\n";
@@ -294,8 +321,8 @@ void add_apply_options(CLI::App& command, ApplyOptions& options) {
   command.add_flag("--wait,-w", options.change.wait, "Wait until all operations have ended and show their progress");
   command.add_flag("--dry-run,-n", options.change.dry_run, "Only show the differences");
   command.add_option("--confirm", options.confirmed,
-                     "Repeat the name of a cluster that needs a full restart, or whose lifecycle rules delete; may be "
-                     "repeated");
+                     "Repeat the name of a cluster that needs a full restart, loses a node group, or whose lifecycle "
+                     "rules delete; may be repeated");
   command.add_flag("--yes,-y", options.is_confirmed, "Do not ask for confirmation");
 }
 
@@ -306,10 +333,9 @@ void add_apply_command(CLI::App& app, Session& session, Action& action) {
   auto* command =
       app.add_subcommand("apply", "Apply cluster definitions from a file, after a preview of the differences");
   command
-      ->add_option(
-          "--file,-f", options->file,
-          "YAML or JSON with clusters as `cluster show -o yaml` prints them; fields that are not in the file do "
-          "not change")
+      ->add_option("--file,-f", options->file,
+                   "YAML or JSON with clusters as `cluster show -o yaml` prints them. A field or section that the file "
+                   "lacks stays; an item that one of its lists lacks, such as a node group, is removed")
       ->required();
   add_apply_options(*command, *options);
   command->callback(

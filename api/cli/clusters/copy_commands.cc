@@ -1,13 +1,13 @@
 // esaas cluster copy|limit-copy|switch|release|following
 
-#include <boost/json/serialize.hpp>
-
 #include <memory>
 
 #include "api/cli/change.h"
 #include "api/cli/commands.h"
 #include "api/cli/data_file.h"
 #include "api/cli/unit_text.h"
+#include "core/base/json_reading.h"
+#include "core/definition/changes.h"
 
 namespace esaas::api::cli {
 namespace {
@@ -21,16 +21,11 @@ struct CopyOptions {
   ChangeOptions change;
 };
 
-/// In the file a body may be an object; the API takes it as text.
 Result<json::array> read_queries(const std::string& file) {
   if (file.empty()) return {};
   ESAAS_TRY(json::value queries, read_data_file(file, "queries"));
   if (!queries.is_array())
     return fail(ErrorCode::kInvalidArgument, file + " must hold a list of objects with path and body", "queries");
-  for (json::value& query : queries.get_array()) {
-    json::value* body = query.is_object() ? query.get_object().if_contains("body") : nullptr;
-    if (body != nullptr && body->is_object()) *body = json::serialize(*body);
-  }
   return queries.get_array();
 }
 
@@ -51,8 +46,12 @@ int copy_cluster(const Session& session, const CopyOptions& options) {
 }
 
 int limit_copy(const Session& session, const CopyOptions& options) {
-  return run_change(session, options.change, "PUT", cluster_path(options.cluster, "/copy/limit"),
-                    {{"rate_max_mib", options.rate_max_mib.value_or(0)}});
+  const auto now = session.get(cluster_path(options.cluster));
+  if (!now) return print_error(now.error());
+  const json::object limit{{"rate_max_mib", options.rate_max_mib.value_or(0)}};
+  ChangeOptions change = options.change;
+  change.told = definition::changes_between({{"rate_max_mib", number_at(*now, {"following", "rate_max_mib"})}}, limit);
+  return run_change(session, change, "PUT", cluster_path(options.cluster, "/copy/limit"), limit);
 }
 
 int switch_cluster(const Session& session, const CopyOptions& options) {

@@ -181,7 +181,7 @@ void FileMistakes::find(Error first, json::object& body, const PlaceInFile& plac
       if (line != 0) rename_field(error, std::string(error.field), path.substr(path == place.in_file ? 0 : shown_from));
       found.push_back({line, std::move(error)});
     }
-    if (found.size() >= kMistakesMax || !mended.mend(spot)) return;
+    if (found.size() >= kMistakesMax || !mended.mend(spot) || body.empty()) return;
   }
 }
 

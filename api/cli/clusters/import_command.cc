@@ -1,7 +1,5 @@
 #include "api/cli/clusters/import_command.h"
 
-#include <boost/json/serialize.hpp>
-
 #include <algorithm>
 #include <iostream>
 #include <memory>
@@ -176,7 +174,7 @@ Result<int> import_marathon(const Session& session, const ImportOptions& options
   }
   if (session.json) {
     const json::object report{{"clusters", clusters}, {"left_out", marathon::report_json(proposed.left_out)}};
-    std::cout << json::serialize(report) << "\n";
+    session.print_data(report);
   }
   if (imports.empty())
     return fail(ErrorCode::kInvalidArgument, options.file + " has no running Elasticsearch app", "file", "required");
@@ -206,8 +204,7 @@ void add_import_command(CLI::App& app, Session& session, Action& action) {
                    "After the data has moved: also create the indexers, on the Kafka of this name in the configuration")
       ->needs(apply);
   command->add_option("--reason", options->change.reason, "Reason for the change, kept in the audit log");
-  command->add_option("--timeout", options->change.timeout_s, "Timeout of each operation, in seconds")
-      ->capture_default_str();
+  command->add_option("--timeout", options->change.timeout_s, "Timeout of each operation")->capture_default_str();
   command->callback([options, &session, &action] {
     action = [options, &session] {
       const auto exit_code = import_marathon(session, *options);

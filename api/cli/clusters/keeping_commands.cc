@@ -1,4 +1,4 @@
-// esaas kept, esaas cluster undelete|protect|unprotect|reinstate, esaas tenant retention
+// esaas kept, esaas cluster undelete|reinstate, esaas tenant retention
 
 #include <memory>
 #include <optional>
@@ -6,7 +6,9 @@
 #include "api/cli/change.h"
 #include "api/cli/commands.h"
 #include "api/cli/unit_text.h"
+#include "core/base/json_reading.h"
 #include "core/base/url.h"
+#include "core/definition/changes.h"
 
 namespace esaas::api::cli {
 namespace {
@@ -67,12 +69,6 @@ int undelete_cluster(const Session& session, const KeepingOptions& options) {
                     options.detach ? boost::json::object{{"detach", true}} : boost::json::object{});
 }
 
-template <bool kEnabled>
-int protect_cluster(const Session& session, const KeepingOptions& options) {
-  return run_change(session, options.change, "PUT", cluster_path(options.cluster, "/protection"),
-                    {{"enabled", kEnabled}});
-}
-
 int reinstate_cluster(const Session& session, const KeepingOptions& options) {
   return run_logged_change(session, options.change, "POST", cluster_path(options.cluster, "/reinstate"), {},
                            "cluster " + options.cluster + " is planned again");
@@ -84,7 +80,12 @@ int tenant_retention(const Session& session, const KeepingOptions& options) {
     return session.print_object(path, {{"tenant", "tenant"}, {"deleted clusters are kept for (s)", "keep_s"}});
   const std::string done =
       *options.keep_s == 0 ? " are not kept" : " are kept for " + to_text(std::chrono::seconds{*options.keep_s});
-  return run_logged_change(session, options.change, "PUT", path, {{"keep_s", *options.keep_s}},
+  const auto before = session.get(path);
+  if (!before) return print_error(before.error());
+  ChangeOptions change = options.change;
+  change.told =
+      definition::changes_between({{"keep_s", number_at(*before, {"keep_s"})}}, {{"keep_s", *options.keep_s}});
+  return run_logged_change(session, change, "PUT", path, {{"keep_s", *options.keep_s}},
                            "deleted clusters of tenant " + options.tenant + done);
 }
 
@@ -111,11 +112,7 @@ void add_keeping_commands(CLI::App& cluster, Session& session, Action& action) {
   auto* undelete = commands.add_for_cluster("undelete", "Bring back a deleted cluster whose volumes are still kept",
                                             undelete_cluster);
   undelete->add_flag("--detach", commands.options->detach, "A follower keeps its old data and does not follow again");
-  for (CLI::App* command :
-       {undelete, commands.add_for_cluster("protect", "Refuse to delete or release a cluster", protect_cluster<true>),
-        commands.add_for_cluster("unprotect", "Allow deleting a cluster again", protect_cluster<false>)}) {
-    add_change_options(*command, commands.options->change);
-  }
+  add_change_options(*undelete, commands.options->change);
   commands.add_for_cluster("reinstate", "Plan a cluster again that was set aside because planning it hung",
                            reinstate_cluster);
 }

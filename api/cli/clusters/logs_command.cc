@@ -1,7 +1,6 @@
 // esaas cluster logs ...
 
 #include <boost/json/array.hpp>
-#include <boost/json/serialize.hpp>
 
 #include <algorithm>
 #include <cstdint>
@@ -47,7 +46,7 @@ int print_node(const Session& session, const LogOptions& options, const std::str
   const auto log = session.get(node_path(options, node));
   if (!log) return print_error(log.error());
   if (session.json) {
-    std::cout << json::serialize(*log) << "\n";
+    session.print_data(*log);
     return kSuccess;
   }
   print_file(*log, "stderr");
@@ -96,7 +95,7 @@ int print_cluster(const Session& session, const LogOptions& options) {
   }
   if (options.all) return outcome;
   if (session.json) {
-    std::cout << json::serialize(json::object{{"items", std::move(failed)}}) << "\n";
+    session.print_data(json::object{{"items", std::move(failed)}});
   } else if (failed.empty()) {
     std::cout << session.prose("No node has failed at its last start. The log of a node: esaas cluster logs " +
                                options.cluster + " NODE");
@@ -123,7 +122,10 @@ void add_logs_command(CLI::App& cluster, Session& session, Action& action) {
       ->check(CLI::Range(1, 5000))
       ->capture_default_str();
   logs->add_flag("--all", options->all, "Show the logs of all nodes");
-  logs->callback([options, &session, &action] {
+  logs->callback([logs, options, &session, &action] {
+    if (options->all && !options->node.empty()) session.no_effect("--all", "with a node");
+    if (logs->count("--lines") > 0 && !options->all && options->node.empty())
+      session.no_effect("--lines", "without a node or --all");
     action = [options, &session] {
       return options->node.empty() ? print_cluster(session, *options) : print_node(session, *options, options->node);
     };

@@ -44,7 +44,7 @@ std::set<std::string> print_new(const Session& session, const SearchOptions& opt
   for (const json::value& hit : hits | std::views::reverse) {
     const std::string& key = *keys.insert(text_at(hit, {"index"}) + "/" + text_at(hit, {"id"})).first;
     if (!printed.contains(key))
-      std::cout << (session.json ? json::serialize(hit) : line_of(object_at(hit), options.time_field)) << "\n";
+      std::cout << (session.json ? session.data_text(hit) : line_of(object_at(hit), options.time_field) + "\n");
   }
   std::cout.flush();
   return keys;

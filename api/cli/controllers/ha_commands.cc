@@ -1,7 +1,6 @@
 // esaas controllers, esaas log move and esaas log refill
 
 #include <boost/json/array.hpp>
-#include <boost/json/serialize.hpp>
 #include <iostream>
 #include <memory>
 #include <optional>
@@ -43,16 +42,16 @@ void add_config_option(CLI::App& command, std::string& file) {
 
 void print_step(const std::string& step) { std::cerr << step << "\n"; }
 
-int refill_log(const RefillOptions& options, bool as_json) {
+int refill_log(const RefillOptions& options, const Session& session) {
   const auto config = load_with_ha(options.config_file);
   if (!config) return kUsage;
   const auto refilled = ha::refill_kafka(*config->ha, config->data_dir, options.wish, print_step);
   if (!refilled) return print_error(refilled.error());
-  if (as_json) {
+  if (session.json) {
     boost::json::object answer{{"refilled", !refilled->from.empty()}};
     if (!refilled->from.empty())
       answer.insert({{"from", refilled->from}, {"events", refilled->events}, {"secrets", refilled->secrets}});
-    std::cout << boost::json::serialize(answer) << "\n";
+    session.print_data(answer);
   } else if (refilled->from.empty()) {
     std::cout << "No controller misses anything in topic " << config->ha->topic << ", so nothing was refilled.\n";
   } else {
@@ -63,17 +62,16 @@ int refill_log(const RefillOptions& options, bool as_json) {
   return kSuccess;
 }
 
-int move_log(const MoveOptions& options, bool as_json) {
+int move_log(const MoveOptions& options, const Session& session) {
   const auto config = load_with_ha(options.config_file);
   if (!config) return kUsage;
   const auto moved = options.to_kafka ? ha::move_to_kafka(*config->ha, config->data_dir, print_step)
                                       : ha::move_from_kafka(*config->ha, config->data_dir, options.again, print_step);
   if (!moved) return print_error(moved.error());
   const std::string hash = to_hex(to_bytes(moved->chain_hash));
-  if (as_json) {
-    std::cout << boost::json::serialize(
-                     boost::json::object{{"events", moved->events}, {"chain_hash", hash}, {"secrets", moved->secrets}})
-              << "\n";
+  if (session.json) {
+    session.print_data(
+        boost::json::object{{"events", moved->events}, {"chain_hash", hash}, {"secrets", moved->secrets}});
     return kSuccess;
   }
   std::cout << moved->events << " events and " << moved->secrets << " secrets are in "
@@ -117,7 +115,7 @@ void add_move_command(CLI::App& log, const Session& session, Action& action) {
   move->add_flag("--again", options->again, "Although another controller has taken the log; only if that log is lost")
       ->needs(back);
   move->callback(
-      [options, &session, &action] { action = [options, &session] { return move_log(*options, session.json); }; });
+      [options, &session, &action] { action = [options, &session] { return move_log(*options, session); }; });
 }
 
 void add_refill_command(CLI::App& log, const Session& session, Action& action) {
@@ -132,7 +130,7 @@ void add_refill_command(CLI::App& log, const Session& session, Action& action) {
   refill->add_flag("--accept-loss", options->wish.accepts_loss,
                    "Give up what only another copy has, or a controller that does not run");
   refill->callback(
-      [options, &session, &action] { action = [options, &session] { return refill_log(*options, session.json); }; });
+      [options, &session, &action] { action = [options, &session] { return refill_log(*options, session); }; });
 }
 
 void add_controllers_command(CLI::App& app, const Session& session, Action& action) {

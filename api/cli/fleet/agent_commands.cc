@@ -9,8 +9,8 @@
 
 #include "api/cli/campaigns/campaign_wait.h"
 #include "api/cli/commands.h"
+#include "api/cli/unit_text.h"
 #include "core/base/json_reading.h"
-#include "core/base/units.h"
 #include "core/base/url.h"
 
 namespace esaas::api::cli {
@@ -85,7 +85,7 @@ int print_agents(const Session& session, const std::string& only) {
   const auto agents = list_agents(session);
   if (!agents) return print_error(agents.error());
   if (session.json) {
-    std::cout << json::serialize(*agents) << "\n";
+    session.print_data(*agents);
     return kSuccess;
   }
   bool is_known = only.empty();
@@ -112,12 +112,11 @@ std::string path_of(const AgentOptions& options, std::string_view verb) {
   return fmt::format("/v1/agents/{}/{}", percent_encode(options.agent), verb);
 }
 
-/// What would be refused with --confirm is refused without it.
-Result<void> check_change(const Session& session, const AgentOptions& options, const std::string& target) {
+/// What would be refused with --yes is refused without it.
+Result<json::object> check_change(const Session& session, const AgentOptions& options, const std::string& target) {
   ChangeOptions asked = options.change;
   asked.dry_run = true;
-  ESAAS_CHECK(send_change(session, asked, "POST", target, {}));
-  return {};
+  return send_change(session, asked, "POST", target, {});
 }
 
 int declare_lost(const Session& session, const AgentOptions& options) {
@@ -129,7 +128,7 @@ int declare_lost(const Session& session, const AgentOptions& options) {
   if (const auto taken = check_change(session, options, target); !taken) return print_error(taken.error());
   const int shown = print_agents(session, options.agent);
   if (shown != kSuccess) return shown;
-  std::cerr << "Nothing was changed. With --confirm these nodes are recreated on other agents with empty volumes. Data "
+  std::cerr << "Nothing was changed. With --yes these nodes are recreated on other agents with empty volumes. Data "
                "without a copy on another node is lost, unless the machine comes back: `esaas kept list` then has its "
                "volumes.\n";
   return kSuccess;
@@ -140,8 +139,10 @@ int declare_node_lost(const Session& session, const AgentOptions& options) {
   const std::string target =
       fmt::format("/v1/clusters/{}/nodes/{}/lost", percent_encode(options.cluster), percent_encode(options.node));
   if (!options.confirm) {
-    if (const auto taken = check_change(session, options, target); !taken) return print_error(taken.error());
-    std::cerr << "Nothing was changed. With --confirm node " << name
+    const auto taken = check_change(session, options, target);
+    if (!taken) return print_error(taken.error());
+    if (session.json) session.print_data(*taken);
+    std::cerr << "Nothing was changed. With --yes node " << name
               << " is recreated with an empty volume. Data without a copy on another node is lost.\n";
     return kSuccess;
   }
@@ -168,13 +169,14 @@ Options add(CLI::App& parent, const std::string& name, const std::string& what, 
   command->add_option("agent", options->agent, "Agent id or host name, as `esaas agent list` shows them")->required();
   if (name == "reboot") {
     command->add_option("--deadline", options->deadline, "How long its nodes wait before they are replaced")
+        ->transform(in_unit(Unit::kSeconds))
         ->capture_default_str();
     command->add_flag("--manual-return", options->manual_return, "It is back only with `esaas agent return`");
     add_change_options(*command, options->change);
     command->remove_option(command->get_option("--if-match"));
     command->get_option("--wait")->description("Wait until it is safe to stop");
   } else if (name == "wait") {
-    command->add_option("--timeout", options->change.timeout_s, "Seconds; 0: none")->capture_default_str();
+    command->add_option("--timeout", options->change.timeout_s, "How long to wait; 0: for ever")->capture_default_str();
   } else {
     command->add_option("--reason", options->change.reason, "Reason for the change, kept in the audit log");
   }
@@ -182,7 +184,8 @@ Options add(CLI::App& parent, const std::string& name, const std::string& what, 
     command->add_flag("--dry-run,-n", options->change.dry_run,
                       "Show where its nodes would go, without changing anything");
   if (name == "lost")
-    command->add_flag("--confirm", options->confirm, "Confirm that the machine, or its data, never comes back");
+    command->add_flag("--yes,-y,--confirm", options->confirm,
+                      "Confirm that the machine, or its data, never comes back");
   command->callback(
       [options, run, &session, &action] { action = [options, run, &session] { return run(session, *options); }; });
   return options;
@@ -212,17 +215,17 @@ void add_agent_commands(CLI::App& app, Session& session, Action& action) {
       [](const Session& of, const AgentOptions& options) {
         return change_agent(of, options, path_of(options, "return"), "agent " + options.agent + " is back in use");
       });
-  add(*agent, "lost", "Give up a machine that never comes back; without --confirm, only list its nodes", session,
-      action, &declare_lost);
+  add(*agent, "lost", "Give up a machine that never comes back; without --yes, only list its nodes", session, action,
+      &declare_lost);
 }
 
 void add_node_lost_command(CLI::App& cluster, Session& session, Action& action) {
   const auto options = std::make_shared<AgentOptions>();
   auto* command = cluster.add_subcommand("node-lost", "Give up the data of one node whose disk or machine is lost");
   command->add_option("cluster", options->cluster, "The cluster")->required();
-  command->add_option("node", options->node, "As `esaas cluster nodes` shows it")->required();
+  command->add_option("node", options->node, "As `esaas cluster show --nodes` shows it")->required();
   command->add_option("--reason", options->change.reason, "Reason for the change, kept in the audit log");
-  command->add_flag("--confirm", options->confirm, "Confirm that the node's data never comes back");
+  command->add_flag("--yes,-y,--confirm", options->confirm, "Confirm that the node's data never comes back");
   command->callback(
       [options, &session, &action] { action = [options, &session] { return declare_node_lost(session, *options); }; });
 }

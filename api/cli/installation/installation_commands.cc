@@ -6,6 +6,7 @@
 #include <memory>
 
 #include "api/cli/commands.h"
+#include "api/cli/installation/condition_text.h"
 
 namespace esaas::api::cli {
 namespace {
@@ -22,14 +23,14 @@ int take_over(const Session& session, const TakeOverOptions& options) {
     const auto lines =
         session.list(with_query("/v1/ledger", {{"status", "foreign"}, {"installation", options.installation}}), 0);
     if (!lines) return print_error(lines.error());
-    std::cout << session.text_of(*lines, {{"TENANT", "tenant"},
-                                          {"CLUSTER", "cluster"},
-                                          {"NODE", "node"},
-                                          {"PLACE", "place"},
-                                          {"HOST", "hostname"},
-                                          {"MEM", "theirs.mem_mib"},
-                                          {"DISK", "theirs.disk_mib"}});
-    std::cerr << "Nothing was changed. With --confirm this installation takes over these volumes. When you create the "
+    session.print_items(*lines, {{"TENANT", "tenant"},
+                                 {"CLUSTER", "cluster"},
+                                 {"NODE", "node"},
+                                 {"PLACE", "place"},
+                                 {"HOST", "hostname"},
+                                 {"MEM", "theirs.mem_mib"},
+                                 {"DISK", "theirs.disk_mib"}});
+    std::cerr << "Nothing was changed. With --yes this installation takes over these volumes. When you create the "
                  "cluster, each volume goes only to the node with the same cluster, name and size.\n";
     return kSuccess;
   }
@@ -41,21 +42,16 @@ int take_over(const Session& session, const TakeOverOptions& options) {
 }
 
 int doctor(const Session& session) {
-  const auto findings = session.list("/v1/installation/findings", 0);
+  const auto findings = session.list("/v1/installation/findings?all=true", 0);
   if (!findings) return print_error(findings.error());
-  if (session.json || !session.output.empty()) {
-    session.print_items(*findings,
-                        {{"CHECK", "check"}, {"CLUSTER", "cluster"}, {"PROBLEM", "problem"}, {"REMEDY", "remedy"}});
-  } else {
-    for (const auto& item : *findings) {
-      const auto& finding = item.as_object();
-      const std::string subject = finding.contains("cluster") ? " of cluster " + cell(finding, "cluster") : "";
-      std::cout << cell(finding, "check") << subject << "\n  " << cell(finding, "problem")
-                << "\n  Remedy: " << cell(finding, "remedy") << "\n\n";
-    }
-    std::cout << findings->size() << (findings->size() == 1 ? " finding\n" : " findings\n");
-  }
-  return findings->empty() ? kSuccess : kOperationFailed;
+  print_conditions(session, findings, "finding",
+                   {{"CHECK", "check"}, {"CLUSTER", "cluster"}, {"PROBLEM", "problem"}, {"REMEDY", "remedy"}});
+  // Scripts test an installation by the exit code, and a large fleet always has some yellow cluster.
+  const auto fails = [](const boost::json::value& item) {
+    const auto& one = item.as_object();
+    return cell(one, "check") != cell(one, "type") || cell(one, "type") == "controller_stopped";
+  };
+  return std::ranges::any_of(*findings, fails) ? kOperationFailed : kSuccess;
 }
 
 }  // namespace
@@ -71,7 +67,7 @@ void add_installation_commands(CLI::App& app, Session& session, Action& action) 
                                       {{"installation", "installation"}, {"taken over", "taken_over"}});
         };
       });
-  app.add_subcommand("doctor", "List what is unsafe in the installation, with remedies; exit code 1 if anything is")
+  app.add_subcommand("doctor", "List what is wrong or unsafe in the installation, with remedies")
       ->callback([&session, &action] { action = [&session] { return doctor(session); }; });
   app.add_subcommand("catalogue", "List the available versions and their plugins")->callback([&session, &action] {
     action = [&session] {
@@ -87,10 +83,13 @@ void add_installation_commands(CLI::App& app, Session& session, Action& action) 
   });
   const auto options = std::make_shared<TakeOverOptions>();
   auto* command = installation->add_subcommand(
-      "take-over", "Take over the volumes of an installation whose log is lost; without --confirm, only list them");
-  command->add_option("name", options->installation, "As `esaas ledger --status foreign` shows it; or \"unnamed\"")
+      "take-over", "Take over the volumes of an installation whose log is lost; without --yes, only list them");
+  command
+      ->add_option("name", options->installation,
+                   "As `esaas capacity --ledger --status foreign` shows it; or \"unnamed\"")
       ->required();
-  command->add_flag("--confirm", options->confirm, "Confirm that the other installation's controller never runs again");
+  command->add_flag("--yes,-y,--confirm", options->confirm,
+                    "Confirm that the other installation's controller never runs again");
   command->add_option("--reason", options->change.reason, "Reason for the change, kept in the audit log");
   command->add_option("--idempotency-key", options->change.idempotency_key,
                       "A repeated request with the same key returns the first answer, for 7 days");

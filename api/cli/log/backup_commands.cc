@@ -77,7 +77,7 @@ int wait_for(const Session& session, const std::string& name) {
     if (!taken) return print_error(taken.error());
     if (*taken) {
       if (session.json) {
-        std::cout << json::serialize(**taken) << "\n";
+        session.print_data(**taken);
       } else {
         std::cout << "backup " << name << " has all events up to " << json::serialize((*taken)->at("through_seq"))
                   << "\n";
@@ -107,7 +107,7 @@ int take_backup(const Session& session, const BackupOptions& options) {
   const std::string name(answer->at("name").as_string());
   if (options.wait) return wait_for(session, name);
   if (session.json) {
-    std::cout << json::serialize(*answer) << "\n";
+    session.print_data(*answer);
   } else {
     std::cout << "backup " << name << " is being taken: esaas backup list\n";
   }
@@ -180,8 +180,7 @@ int verify_backup(const Session& session, const BackupOptions& options) {
     return kOperationFailed;
   }
   if (session.json) {
-    std::cout << json::serialize(json::object{{"name", backup->name}, {"bytes", backup->bytes}, {"intact", true}})
-              << "\n";
+    session.print_data(json::object{{"name", backup->name}, {"bytes", backup->bytes}, {"intact", true}});
   } else {
     std::cout << "backup " << backup->name << " is intact: " << backup->bytes << " bytes, all events up to "
               << backup->through_seq << "\n";
@@ -210,7 +209,7 @@ Result<store::RestoreLimit> limit_of(const std::string& until) {
   }
   const auto time = parse_rfc3339(until);
   if (!time) {
-    return fail(ErrorCode::kInvalidArgument, "--until: must be an event number or an RFC 3339 time", "until", "moment");
+    return fail(ErrorCode::kInvalidArgument, "--to: must be an event number or an RFC 3339 time", "until", "moment");
   }
   limit.time = *time;
   return limit;
@@ -228,7 +227,7 @@ int print_restored(const Session& session, const Result<store::Restored>& restor
   if (session.json) {
     json::object answer{{"through_seq", restored->through_seq}, {"seq", restored->seq}};
     if (!missing.empty()) answer["missing_secrets"] = json::array(missing.begin(), missing.end());
-    std::cout << json::serialize(answer) << "\n";
+    session.print_data(answer);
   } else {
     std::cout << data_dir << " has all events up to " << restored->through_seq
               << ". A server started on it adopts running tasks "
@@ -275,9 +274,8 @@ int export_log(const Session& session, const BackupOptions& options) {
   if (!exported) return print_error(exported.error());
   const std::string hash = to_hex(to_bytes(exported->chain_hash));
   if (session.json) {
-    std::cout << json::serialize(json::object{
-                     {"first_seq", exported->first_seq}, {"last_seq", exported->last_seq}, {"chain_hash", hash}})
-              << "\n";
+    session.print_data(
+        json::object{{"first_seq", exported->first_seq}, {"last_seq", exported->last_seq}, {"chain_hash", hash}});
   } else {
     std::cout << "events " << exported->first_seq << " to " << exported->last_seq << " are in " << options.output
               << "; the hash of the last is " << hash << "\n";
@@ -305,12 +303,12 @@ void add_backup_commands(CLI::App& app, Session& session, Action& action) {
     command->callback(
         [&action, &session, options, what] { action = [&session, options, what] { return what(session, *options); }; });
   };
-  auto* backup = app.add_subcommand("backup", "Backups of the log");
+  auto* backup = app.add_subcommand("backup", "Back up the log, and restore it");
   backup->require_subcommand(1);
   auto* take = backup->add_subcommand("take", "Take a backup into the server's backup directory, without interruption");
   take->add_option("--name", options->name, "Lower-case letters, digits and \"-\"; default: the current time");
   take->add_flag("--secrets", options->secrets, "Include keys and password hashes; keep such a backup safe");
-  take->add_flag("--wait", options->wait, "Wait until the backup is complete");
+  take->add_flag("--wait,-w", options->wait, "Wait until the backup is complete");
   take->add_option("--idempotency-key", options->idempotency_key,
                    "A repeated request with the same key returns the first answer, for 7 days");
   run(take, &take_backup);
@@ -326,16 +324,21 @@ void add_backup_commands(CLI::App& app, Session& session, Action& action) {
   back->add_option("--backups", options->folder, "The folder")->required();
   back->add_option("--name", options->name, "Default: the newest");
   add_data_dir(*back, options);
-  back->add_option("--until", options->until, "Restore up to this event number or RFC 3339 time; default: all");
-  run(back,
-      [](const Session& given, const BackupOptions& one) { return print_restored(given, restore(one), one.data_dir); });
+  back->add_option("--to,--until", options->until, "Restore up to this event number or RFC 3339 time; default: all");
+  run(back, [](const Session& given, BackupOptions one) {
+    if (!given.at.empty() && one.until.empty()) {
+      one.until = from_local_time(given.at);
+      given.use->at = true;
+    }
+    return print_restored(given, restore(one), one.data_dir);
+  });
 }
 
 void add_log_file_commands(CLI::App& log, const Session& session, Action& action) {
   auto options = std::make_shared<BackupOptions>();
   auto* out = log.add_subcommand("export", "Export events to a file, byte for byte; the server may run");
   add_data_dir(*out, options);
-  out->add_option("--output", options->output, "The file")->required();
+  out->add_option("--out,--output", options->output, "The file")->required();
   out->add_option("--from", options->from_seq, "The first event number")->capture_default_str();
   out->add_option("--to", options->to_seq, "The last event number; default: the newest");
   out->callback(

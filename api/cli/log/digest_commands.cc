@@ -1,7 +1,5 @@
 // esaas digest ..., esaas event proof
 
-#include <boost/json/serialize.hpp>
-
 #include <iostream>
 #include <memory>
 
@@ -19,18 +17,18 @@ namespace {
 namespace json = boost::json;
 
 /// What goes into a file is JSON whether it is asked for or not.
-int print_json(const Result<json::object>& answer) {
+int print_json(const Session& session, const Result<json::object>& answer) {
   if (!answer) return print_error(answer.error());
-  std::cout << json::serialize(*answer) << "\n";
+  session.print_data(*answer);
   return kSuccess;
 }
 
 int sign_now(const Session& session) {
   ChangeOptions none;
   const auto answer = send_change(session, none, "POST", "/v1/digests", {});
-  if (!answer || session.json) return print_json(answer);
+  if (!answer || session.json) return print_json(session, answer);
   std::cout << "digest " << cell(*answer, "seq") << " covers events " << cell(*answer, "first_seq") << " to "
-            << cell(*answer, "through_seq") << "; keep it elsewhere: esaas digest show " << cell(*answer, "seq")
+            << cell(*answer, "through_seq") << "; keep it elsewhere: esaas log digest show " << cell(*answer, "seq")
             << "\n";
   return kSuccess;
 }
@@ -52,8 +50,7 @@ int run_check(const Session& session, const std::string& path, const std::string
   }
   const auto& digest = proof->under.digest;
   if (session.json) {
-    std::cout << json::serialize(json::object{{"seq", proof->seq}, {"proven", true}, {"digest", proof->under.seq}})
-              << "\n";
+    session.print_data(json::object{{"seq", proof->seq}, {"proven", true}, {"digest", proof->under.seq}});
     return kSuccess;
   }
   event::Event event;
@@ -93,12 +90,14 @@ void add_digest_commands(CLI::App& app, Session& session, Action& action) {
   auto* show = digest->add_subcommand("show", "Show one digest as JSON");
   show->add_option("seq", options->seq, "Event number of the digest")->required();
   show->callback([options, &session, &action] {
-    action = [options, &session] { return print_json(session.get("/v1/digests/" + std::to_string(options->seq))); };
+    action = [options, &session] {
+      return print_json(session, session.get("/v1/digests/" + std::to_string(options->seq)));
+    };
   });
   auto* sign = digest->add_subcommand("sign", "Sign the log now");
   sign->callback([&session, &action] { action = [&session] { return sign_now(session); }; });
-  auto* check =
-      digest->add_subcommand("check-proof", "Check a proof from `esaas event proof`; needs neither server nor log");
+  auto* check = digest->add_subcommand(
+      "check-proof", "Check a proof from `esaas log digest show --proof`; needs neither server nor log");
   check->add_option("file", options->file, "The proof")->required();
   check
       ->add_option("--public-key", options->public_key,
@@ -113,7 +112,7 @@ void add_digest_commands(CLI::App& app, Session& session, Action& action) {
   proof->add_option("seq", options->seq, "Event number")->required();
   proof->callback([options, &session, &action] {
     action = [options, &session] {
-      return print_json(session.get("/v1/events/" + std::to_string(options->seq) + "/proof"));
+      return print_json(session, session.get("/v1/events/" + std::to_string(options->seq) + "/proof"));
     };
   });
 }

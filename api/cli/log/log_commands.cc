@@ -1,7 +1,6 @@
 // esaas log ...: the event log of a data directory, read without a server. The server must not run: it holds the log.
 
 #include <boost/json/object.hpp>
-#include <boost/json/serialize.hpp>
 
 #include <filesystem>
 #include <iostream>
@@ -38,17 +37,16 @@ Result<Folded> fold(const std::filesystem::path& data_dir) {
   return Folded{full.fleet.seq(), state_hash(full.fleet), state_hash(quick.fleet), quick.stats};
 }
 
-int run_fold(const std::string& data_dir, bool as_json) {
+int run_fold(const std::string& data_dir, const Session& session) {
   const auto folded = fold(data_dir);
   if (!folded) return print_error(folded.error());
   const bool equal = folded->full == folded->from_snapshot;
-  if (as_json) {
-    std::cout << json::serialize(json::object{{"seq", folded->seq},
-                                              {"state_hash", folded->full},
-                                              {"snapshot_seq", folded->stats.snapshot_seq},
-                                              {"state_hash_from_snapshot", folded->from_snapshot},
-                                              {"equal", equal}})
-              << "\n";
+  if (session.json) {
+    session.print_data(json::object{{"seq", folded->seq},
+                                    {"state_hash", folded->full},
+                                    {"snapshot_seq", folded->stats.snapshot_seq},
+                                    {"state_hash_from_snapshot", folded->from_snapshot},
+                                    {"equal", equal}});
   } else {
     std::cout << "events                 " << folded->seq << "\nfull replay            " << folded->full
               << "\nsnapshot " << folded->stats.snapshot_seq << " and the rest  " << folded->from_snapshot << "\n"
@@ -60,14 +58,14 @@ int run_fold(const std::string& data_dir, bool as_json) {
 }  // namespace
 
 void add_log_commands(CLI::App& app, const Session& session, Action& action) {
-  auto* log = app.add_subcommand("log", "Read, verify, move or repair the event log of a data directory");
+  auto* log = app.add_subcommand("log", "Follow, trace, compare, replay, verify and move the event log");
   log->require_subcommand(1);
   auto data_dir = std::make_shared<std::string>();
   auto* folded =
       log->add_subcommand("fold", "Rebuild the state from all events and compare it with the newest snapshot");
   folded->add_option("--data-dir", *data_dir, "data_dir of the configuration")->required();
   folded->callback(
-      [data_dir, &session, &action] { action = [data_dir, &session] { return run_fold(*data_dir, session.json); }; });
+      [data_dir, &session, &action] { action = [data_dir, &session] { return run_fold(*data_dir, session); }; });
   add_verify_command(*log, session, action);
   add_log_file_commands(*log, session, action);
   add_move_command(*log, session, action);

@@ -3,7 +3,6 @@
 
 #include <boost/json/array.hpp>
 #include <boost/json/object.hpp>
-#include <boost/json/serialize.hpp>
 
 #include <iostream>
 #include <memory>
@@ -47,11 +46,11 @@ Result<void> read_log(const std::string& data_dir, PlanSince& plan) {
   }
 }
 
-int run_plan(const std::string& data_dir, std::uint64_t since, bool as_json) {
+int run_plan(const std::string& data_dir, std::uint64_t since, const Session& session) {
   const reconcile::Settings settings;
   json::array findings;
   PlanSince plan(settings, since, [&](const PlanSince::Finding& finding) {
-    if (as_json) {
+    if (session.json) {
       findings.push_back(to_json(finding));
     } else {
       print(finding);
@@ -60,12 +59,11 @@ int run_plan(const std::string& data_dir, std::uint64_t since, bool as_json) {
   const auto read = read_log(data_dir, plan);
   if (!read) return print_error(read.error());
   plan.finish();
-  if (as_json) {
-    std::cout << json::serialize(json::object{{"since", since},
-                                              {"last_seq", plan.state().seq()},
-                                              {"moments_at_rest", plan.moments()},
-                                              {"actions", std::move(findings)}})
-              << "\n";
+  if (session.json) {
+    session.print_data(json::object{{"since", since},
+                                    {"last_seq", plan.state().seq()},
+                                    {"moments_at_rest", plan.moments()},
+                                    {"actions", std::move(findings)}});
   } else {
     std::cout << plan.state().seq() << " events, " << plan.moments() << " moments at rest since event " << since << ": "
               << plan.findings() << " actions\n";
@@ -81,11 +79,11 @@ void add_plan_command(CLI::App& app, const Session& session, Action& action) {
   auto data_dir = std::make_shared<std::string>();
   auto since = std::make_shared<std::uint64_t>(1);
   command->add_option("--data-dir", *data_dir, "data_dir of the configuration, or a copy of it")->required();
-  command->add_option("--since", *since, "Look at what happened from this event on")
+  command->add_option("--from,--since", *since, "Look at what happened from this event on")
       ->check(CLI::PositiveNumber)
       ->capture_default_str();
   command->callback([data_dir, since, &session, &action] {
-    action = [data_dir, since, &session] { return run_plan(*data_dir, *since, session.json); };
+    action = [data_dir, since, &session] { return run_plan(*data_dir, *since, session); };
   });
 }
 

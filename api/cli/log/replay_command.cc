@@ -105,7 +105,7 @@ Result<void> step_through(Replay& replay, std::uint64_t first, std::uint64_t las
   return {};
 }
 
-Result<void> print_all(Replay& replay, std::uint64_t first, std::uint64_t last, bool as_json) {
+Result<void> print_all(Replay& replay, std::uint64_t first, std::uint64_t last, const Session& session) {
   ESAAS_CHECK(replay.go_to(first));
   // What comes before the beginning was only gone to because the log has nothing else.
   bool is_there = replay.event().seq() >= first && replay.event().seq() <= last;
@@ -113,8 +113,8 @@ Result<void> print_all(Replay& replay, std::uint64_t first, std::uint64_t last, 
     ESAAS_TRY(is_there, replay.forward(last));
   }
   while (is_there && std::cout) {
-    if (as_json) {
-      std::cout << json::serialize(to_json(replay)) << "\n";
+    if (session.json) {
+      session.print_data(to_json(replay));
     } else {
       std::cout << to_text(replay);
     }
@@ -123,7 +123,7 @@ Result<void> print_all(Replay& replay, std::uint64_t first, std::uint64_t last, 
   return {};
 }
 
-Result<void> replay_log(const ReplayOptions& options, bool as_json) {
+Result<void> replay_log(const ReplayOptions& options, const Session& session) {
   ESAAS_TRY(const OfflineLog offline, open_offline(options.data_dir));
   const std::uint64_t end = offline.log->last_seq();
   if (end == 0) return fail(ErrorCode::kNotFound, "the log has no event");
@@ -133,8 +133,8 @@ Result<void> replay_log(const ReplayOptions& options, bool as_json) {
     return fail(ErrorCode::kInvalidArgument, "from: must not be after until", "from", "from_before_until");
   Replay replay(*offline.log, *offline.states, options.cluster);
   const bool is_person = options.interactive || (::isatty(STDIN_FILENO) == 1 && ::isatty(STDOUT_FILENO) == 1);
-  if (is_person && !as_json) return step_through(replay, first, last, options.cluster);
-  return print_all(replay, first, last, as_json);
+  if (is_person && !session.json) return step_through(replay, first, last, options.cluster);
+  return print_all(replay, first, last, session);
 }
 
 }  // namespace
@@ -145,12 +145,12 @@ void add_replay_command(CLI::App& app, const Session& session, Action& action) {
   command->add_option("--data-dir", options->data_dir, "data_dir of the configuration, or a copy of it")->required();
   command->add_option("--cluster", options->cluster, "Only events of this cluster");
   command->add_option("--from", options->from, "The seq of an event, or an RFC 3339 time");
-  command->add_option("--until", options->until, "The same");
+  command->add_option("--to,--until", options->until, "The same");
   command->add_flag("--interactive", options->interactive,
                     "Read keys from standard input even if it is not a terminal, instead of printing all events");
   command->callback([options, &session, &action] {
     action = [options, &session] {
-      const auto done = replay_log(*options, session.json);
+      const auto done = replay_log(*options, session);
       return done ? static_cast<int>(kSuccess) : print_error(done.error());
     };
   });

@@ -10,6 +10,7 @@
 #include "api/cli/commands.h"
 #include "api/cli/event_reader.h"
 #include "api/cli/plain_words.h"
+#include "core/base/proto_json.h"
 
 namespace esaas::api::cli {
 namespace {
@@ -31,7 +32,7 @@ int print_count(const Session& session, const std::string& target) {
   const auto& count = page->at("count");
   const auto& exact = page->at("count_is_exact");
   if (session.json) {
-    std::cout << boost::json::serialize(boost::json::object{{"count", count}, {"count_is_exact", exact}}) << "\n";
+    session.print_data(boost::json::object{{"count", count}, {"count_is_exact", exact}});
   } else {
     std::cout << (exact.as_bool() ? "" : "at least ") << boost::json::serialize(count) << "\n";
   }
@@ -51,13 +52,15 @@ void add_audit(CLI::App& app, Session& session, Action& action) {
   command->add_option("--to", options->to, "End, exclusive");
   command->add_option("--text", options->text, "Full-text search: entries that contain all of these words");
   command->add_option("--order", options->order, "newest (first) or oldest");
-  command->add_flag("--count", options->count, "Only count matching entries; exact up to 1,000");
+  command->add_flag("--total,--count", options->count, "Only count matching entries; exact up to 1,000");
   command->add_option("--format", options->format, "csv: export all matching entries with names and old values")
       ->check(CLI::IsMember({"csv"}));
   command->add_option("--time-zone", options->time_zone, "Time zone in CSV, such as Europe/Berlin; default: UTC")
       ->needs("--format");
   add_limit(*command, options->limit);
-  command->callback([options, &session, &action] {
+  command->callback([command, options, &session, &action] {
+    if (command->count("--limit") > 0 && (options->count || !options->format.empty()))
+      session.no_effect("--limit", "with --total or --format");
     action = [options, &session] {
       const auto target = with_query("/v1/audit", {{"format", options->format},
                                                    {"time_zone", options->time_zone},
@@ -101,12 +104,12 @@ void add_usage(CLI::App& app, Session& session, Action& action) {
   command->add_option("--to", options->to, "End, exclusive; default: now");
   command->add_option("--tenant", options->tenant, "Only this tenant's");
   command->add_option("--cluster", options->cluster, "Only this cluster's");
-  command->add_option("--group", options->group, "cluster, tenant or interval")->capture_default_str();
+  command->add_option("--by,--group", options->group, "cluster, tenant or interval")->capture_default_str();
   command->add_option("--format", options->format, "csv or jsonl instead of a table");
   command->callback([options, &session, &action] {
     action = [options, &session] {
       const bool lines = options->format.empty() && options->group == "interval";
-      const auto format = lines ? std::string("csv") : options->format;
+      const auto format = lines ? std::string(session.json ? "jsonl" : "csv") : options->format;
       const auto target = with_query("/v1/usage", {{"from", options->from},
                                                    {"to", options->to},
                                                    {"tenant", options->tenant},
@@ -200,12 +203,26 @@ void add_nodes(CLI::App& app, Session& session, Action& action) {
 int print_stream(const Session& session, const std::string& target) {
   const auto client = session.connect();
   if (!client) return print_error(client.error());
-  auto reply = (*client)->stream(
-      {.target = session.as_of(target)}, [](std::string_view piece) { return static_cast<bool>(std::cout << piece); },
-      std::chrono::seconds(120));
+  std::optional<std::string> whole;  // JSON that becomes YAML
+  const auto on_head = [&](const Reply& head) {
+    if (session.output == "yaml") {
+      if (head.content_type.starts_with("application/json")) whole.emplace();
+    } else if (head.content_type.contains(session.json ? "json" : session.output)) {
+      session.use->format = true;
+    }
+  };
+  const auto take = [&](std::string_view piece) {
+    if (whole) whole->append(piece);
+    return whole || std::cout << piece;
+  };
+  auto reply =
+      (*client)->stream({.target = session.as_of(target), .on_head = on_head}, take, std::chrono::seconds(120));
   if (!reply) return print_error(reply.error());
-  const auto good = expect_success(std::move(*reply));
-  return good ? kSuccess : print_error(good.error());
+  if (const auto good = expect_success(std::move(*reply)); !good) return print_error(good.error());
+  if (!whole) return kSuccess;
+  const auto value = parse_json(*whole);
+  if (value) session.print_data(*value);
+  return value ? kSuccess : print_error(value.error());
 }
 
 void add_report_commands(CLI::App& app, Session& session, Action& action) {

@@ -1,7 +1,6 @@
 // esaas log verify: whether the event log of a data directory is the one that was written.
 
 #include <boost/json/array.hpp>
-#include <boost/json/serialize.hpp>
 
 #include <chrono>
 #include <filesystem>
@@ -90,15 +89,15 @@ void print_text(const store::Verification& found, double seconds) {
   std::cout << found.bytes << " bytes in " << seconds << " s, " << gigabytes / seconds << " GB/s\n";
 }
 
-int run_verify(const VerifyWish& wish, bool as_json) {
+int run_verify(const VerifyWish& wish, const Session& session) {
   const auto options = options_of(wish);
   if (!options) return print_error(options.error());
   const auto begin = std::chrono::steady_clock::now();
   const auto found = store::verify_log(store::log_directory(wish.data_dir), *options);
   if (!found) return print_error(found.error());
   const std::chrono::duration<double> took = std::chrono::steady_clock::now() - begin;
-  if (as_json) {
-    std::cout << json::serialize(to_object(*found)) << "\n";
+  if (session.json) {
+    session.print_data(to_object(*found));
   } else {
     print_text(*found, took.count());
   }
@@ -114,12 +113,12 @@ void add_verify_command(CLI::App& log, const Session& session, Action& action) {
   auto wish = std::make_shared<VerifyWish>();
   auto* verify = log.add_subcommand("verify", "Check the log's hash chain and digests");
   verify->add_option("--data-dir", wish->data_dir, "data_dir of the configuration; it is only read")->required();
-  verify->add_option("--digests", wish->digests, "Files with your own copies of digests, from `digest show` or `list`");
+  verify->add_option("--digests", wish->digests,
+                     "Files with your own copies of digests, from `log digest show` or `list`");
   verify->add_option("--public-key", wish->public_key, "Trusted public key in hexadecimal; no other key is accepted");
   verify->add_option("--checkpoint", wish->checkpoint,
                      "Resume from this checkpoint file and update it; store it apart from the log");
-  verify->callback(
-      [wish, &session, &action] { action = [wish, &session] { return run_verify(*wish, session.json); }; });
+  verify->callback([wish, &session, &action] { action = [wish, &session] { return run_verify(*wish, session); }; });
 }
 
 }  // namespace esaas::api::cli

@@ -2,7 +2,6 @@
 // server.
 
 #include <boost/json/array.hpp>
-#include <boost/json/serialize.hpp>
 
 #include <algorithm>
 #include <iostream>
@@ -241,15 +240,15 @@ Result<void> ask_prices(const store::EventLog& log, Range range, const std::stri
   return {};
 }
 
-Result<bool> what_if(const WhatIfOptions& options, bool as_json) {
+Result<bool> what_if(const WhatIfOptions& options, const Session& session) {
   ESAAS_TRY(const OfflineLog offline, open_offline(options.data_dir));
   const store::EventLog& log = *offline.log;
   if (log.last_seq() == 0) return fail(ErrorCode::kNotFound, "the log has no event");
   if (!options.autoscaling.empty()) {
     json::object answer;
     ESAAS_CHECK(ask_autoscaling(offline, {options.data_dir, options.autoscaling, options.from, options.until},
-                                as_json ? &answer : nullptr));
-    if (as_json) std::cout << json::serialize(answer) << "\n";
+                                session.json ? &answer : nullptr));
+    if (session.json) session.print_data(answer);
     return true;
   }
   Range range;
@@ -259,14 +258,14 @@ Result<bool> what_if(const WhatIfOptions& options, bool as_json) {
     return fail(ErrorCode::kInvalidArgument, "from: must not be after until", "from", "from_before_until");
   }
   json::object object{{"from_seq", range.since}, {"until_seq", range.until}};
-  json::object* out = as_json ? &object : nullptr;
+  json::object* out = session.json ? &object : nullptr;
   bool is_same = true;
   if (options.policies.empty() && options.price_list.empty()) {
     ESAAS_TRY(is_same, ask_reconcilers(log, range, out));
   }
   if (!options.policies.empty()) ESAAS_CHECK(ask_policies(log, range, options.policies, out));
   if (!options.price_list.empty()) ESAAS_CHECK(ask_prices(log, range, options.price_list, out));
-  if (as_json) std::cout << json::serialize(object) << "\n";
+  if (session.json) session.print_data(object);
   return is_same;
 }
 
@@ -286,10 +285,10 @@ void add_what_if_command(CLI::App& app, const Session& session, Action& action) 
           "A YAML or JSON file, {CLUSTER: {GROUP: POLICY}}, to replay on the samples; by default of the last 30 days")
       ->excludes("--policies", "--price-list");
   command->add_option("--from", options->from, "The seq of an event, or an RFC 3339 time");
-  command->add_option("--until", options->until, "The same");
+  command->add_option("--to,--until", options->until, "The same");
   command->callback([options, &session, &action] {
     action = [options, &session] {
-      const auto same = what_if(*options, session.json);
+      const auto same = what_if(*options, session);
       if (!same) return print_error(same.error());
       return static_cast<int>(*same ? kSuccess : kOperationFailed);
     };

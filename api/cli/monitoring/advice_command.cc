@@ -1,7 +1,5 @@
 #include "api/cli/monitoring/advice_command.h"
 
-#include <boost/json/serialize.hpp>
-
 #include <iostream>
 #include <memory>
 
@@ -48,7 +46,7 @@ int show_advice(const Session& session, const AdviceOptions& options) {
   const json::value report = *answer;
   const json::array& findings = array_at(report, {"items"});
   if (session.json) {
-    std::cout << json::serialize(report) << "\n";
+    session.print_data(report);
   } else if (!session.output.empty()) {
     std::cout << session.text_of(
         findings,
@@ -57,7 +55,7 @@ int show_advice(const Session& session, const AdviceOptions& options) {
     print_advice(findings, options.cluster);
     std::cout << field(*answer, {"inspected", "inspected_at"});
     const std::size_t open = answer->at("not_judged").as_array().size();
-    if (open > 0) std::cout << "not judged: " << open << " checks lack their data; --json names them\n";
+    if (open > 0) std::cout << "not judged: " << open << " checks lack their data; -o json names them\n";
   }
   return kSuccess;
 }
@@ -94,7 +92,7 @@ int replay_stored_advice(const Session& session, const AdviceOptions& options) {
   const auto report = replay_fleet_advice(*offline->log, history ? history->get() : nullptr, options.cluster);
   if (!report) return print_error(report.error());
   if (session.json) {
-    std::cout << json::serialize(*report) << "\n";
+    session.print_data(*report);
     return kSuccess;
   }
   if (!history) std::cerr << "esaas: the directory has no history: only checks of the log are judged\n";

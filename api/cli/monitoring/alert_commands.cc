@@ -79,7 +79,7 @@ void add_alert_commands(CLI::App& app, Session& session, Action& action) {
     });
   };
 
-  for (auto* list : {offer("list", "List firing alerts; `esaas trace EVENT` shows what one led to", list_alerts),
+  for (auto* list : {offer("list", "List firing alerts; `esaas log trace EVENT` shows what one led to", list_alerts),
                      offer("silences", "List silences", list_silences)}) {
     list->add_option("--cluster", options->cluster, "Only this cluster's");
   }

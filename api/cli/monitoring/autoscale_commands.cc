@@ -1,32 +1,16 @@
 // esaas autoscale show|set|off|accept
 
-#include <iostream>
-#include <memory>
-
-#include "api/cli/commands.h"
-#include "api/cli/unit_text.h"
-#include "api/http/target.h"
+#include "api/cli/clusters/patch.h"
 #include "core/base/url.h"
+#include "core/definition/merging.h"
 
 namespace esaas::api::cli {
 namespace {
 
 namespace json = boost::json;
 
-struct AutoscaleOptions {
-  std::string cluster, group;
-  json::object policy;
-  std::vector<std::string> quiet;
-  bool acts = false;
-  ChangeOptions change;
-};
-
-std::string scaler_path(const AutoscaleOptions& options) {
-  return cluster_path(options.cluster, "/autoscaling/" + percent_encode(options.group));
-}
-
-int show_scalers(const Session& session, const AutoscaleOptions& options) {
-  const auto answer = session.get(cluster_path(options.cluster, "/autoscaling"));
+int show_scalers(const Session& session, const Patch& given) {
+  const auto answer = session.get(cluster_path(given.cluster, "/autoscaling"));
   if (!answer) return print_error(answer.error());
   return session.print_items(answer->at("items").as_array(), {{"GROUP", "group"},
                                                               {"MODE", "policy.mode"},
@@ -44,76 +28,63 @@ int show_scalers(const Session& session, const AutoscaleOptions& options) {
                                                               {"WHY", "decision.why"}});
 }
 
-int set_scaler(const Session& session, const AutoscaleOptions& options) {
-  json::object policy = options.policy;
-  policy["mode"] = options.acts ? "act" : "advise";
-  json::array& quiet = policy["quiet_hours"].emplace_array();
-  for (const std::string& hours : options.quiet) {
+int set_scaler(const Session& session, Patch& patch) {
+  json::object& policy = patch.values;
+  if (const json::value acts = patch.take("acts"); acts.is_bool()) policy["mode"] = acts.get_bool() ? "act" : "advise";
+  json::array quiet;
+  for (const std::string& hours : patch.take_texts("quiet_hours")) {
     const std::size_t dash = hours.find('-');
     quiet.push_back(json::object{{"from", hours.substr(0, dash)}, {"until", hours.substr(dash + 1)}});
   }
-  return run_logged_change(session, options.change, "PUT", scaler_path(options), {{"policy", policy}},
-                           "group " + options.group + (options.acts ? " scales by itself" : " gets advice") +
-                               "; follow it: esaas autoscale show " + options.cluster);
+  if (!quiet.empty()) policy["quiet_hours"] = std::move(quiet);
+  if (!patch.merges) {
+    if (!policy.contains("count_min") || !policy.contains("count_max"))
+      return required_without_merge("--min and --max");
+    policy = definition::replacing(*model::Autoscaling::descriptor(), policy);
+  }
+  patch.change.done = "the policy of group " + patch.name + " is set; follow it: esaas autoscale show " + patch.cluster;
+  return run_patch(session, patch, {"autoscaling", patch.name}, policy, "");
 }
 
-int remove_scaler(const Session& session, const AutoscaleOptions& options) {
-  return run_logged_change(session, options.change, "DELETE", scaler_path(options), {},
-                           "autoscaling of group " + options.group + " is off");
+int remove_scaler(const Session& session, Patch& patch) {
+  patch.change.done = "autoscaling of group " + patch.name + " is off";
+  return run_patch(session, patch, {"autoscaling", patch.name}, nullptr, "has no autoscaling of group " + patch.name);
 }
 
-int accept_advice(const Session& session, const AutoscaleOptions& options) {
-  return run_change(session, options.change, "POST", scaler_path(options) + "/accept", {});
+int accept_advice(const Session& session, const Patch& given) {
+  return run_change(session, given.change, "POST",
+                    cluster_path(given.cluster, "/autoscaling/" + percent_encode(given.name) + "/accept"), {});
 }
 
-void add_policy_options(CLI::App& set, AutoscaleOptions& options) {
-  const auto number = [&](const char* name, const char* member, const char* help) {
-    return set.add_option_function<std::int64_t>(
-        name, [&options, member](std::int64_t value) { options.policy[member] = value; }, help);
-  };
-  const auto text = [&](const char* name, const char* member, const char* help) {
-    set.add_option_function<std::string>(
-        name, [&options, member](const std::string& value) { options.policy[member] = value; }, help);
-  };
-  number("--min", "count_min", "Smallest count")->required();
-  number("--max", "count_max", "Largest count")->required();
-  number("--cpu-percent", "cpu_percent", "Target: use of the reserved CPU");
-  number("--disk-percent", "disk_percent", "Target: use of the volumes");
-  number("--rejections-per-minute", "rejections_per_minute", "Target: rejected tasks");
-  number("--lag", "lag", "Target for indexers: Kafka messages that are not consumed");
-  number("--out-after", "out_after_s", "How long a target is exceeded before the group grows; default 5m")
-      ->transform(in_unit(Unit::kSeconds))
-      ->type_name("DURATION");
-  number("--in-after", "in_after_s", "How long fewer would have sufficed before it shrinks; default 6h")
-      ->transform(in_unit(Unit::kSeconds))
-      ->type_name("DURATION");
-  set.add_option("--quiet-hours", options.quiet, "No change during these, such as 22:00-06:00; may be repeated");
-  text("--time-zone", "time_zone", "Of the quiet hours; default UTC");
-  text("--budget", "budget", "The most that the cluster may cost in a month");
-  set.add_flag("--act", options.acts, "Scale without asking; otherwise each change is advice");
+void add_scaler_options(const PatchCommand& set) {
+  set.number("--min", "count_min", "Smallest count");
+  set.number("--max", "count_max", "Largest count");
+  set.number("--cpu-percent", "cpu_percent", "Target: use of the reserved CPU");
+  set.number("--disk-percent", "disk_percent", "Target: use of the volumes");
+  set.number("--rejections-per-minute", "rejections_per_minute", "Target: rejected tasks");
+  set.app->add_option_function<std::int64_t>(
+      "--lag", [to = set.patch](std::int64_t lag) { to->values["lag"] = lag; },
+      "Target for indexers: Kafka messages that are not consumed");
+  set.amount("--out-after", "out_after_s", "How long a target is exceeded before the group grows; default 5m");
+  set.amount("--in-after", "in_after_s", "How long fewer would have sufficed before it shrinks; default 6h");
+  set.texts("--quiet-hours", "quiet_hours", "No change during these, such as 22:00-06:00; may be repeated");
+  set.text("--time-zone", "time_zone", "Of the quiet hours; default UTC");
+  set.text("--budget", "budget", "The most that the cluster may cost in a month");
+  set.flag("--act", "acts", "Scale without asking; otherwise, or with --act=false, each change is advice");
+  set.merge_flag();
 }
 
 }  // namespace
 
 void add_autoscale_commands(CLI::App& app, Session& session, Action& action) {
-  const auto options = std::make_shared<AutoscaleOptions>();
-  auto* autoscale = app.add_subcommand("autoscale", "Let the count of a group follow its load")->require_subcommand(1);
-  const auto offer = [&](const char* name, const char* help, int (*run)(const Session&, const AutoscaleOptions&)) {
-    return autoscale->add_subcommand(name, help)->callback([options, run, &session, &action] {
-      action = [options, run, &session] { return run(session, *options); };
-    });
-  };
-
-  auto* show = offer("show", "List a cluster's policies and newest decisions", show_scalers);
-  auto* set = offer("set", "Replace a group's policy", set_scaler);
-  auto* off = offer("off", "Remove a group's policy", remove_scaler);
-  auto* accept = offer("accept", "Scale a group as advised", accept_advice);
-  for (auto* command : {show, set, off, accept})
-    command->add_option("cluster", options->cluster, "The cluster's name")->required();
-  for (auto* command : {set, off, accept})
-    command->add_option("group", options->group, "A node group or a companion")->required();
-  add_policy_options(*set, *options);
-  for (auto* command : {set, off, accept}) add_change_options(*command, options->change);
+  CLI::App& autoscale =
+      *app.add_subcommand("autoscale", "Let the count of a group follow its load")->require_subcommand(1);
+  add_cluster_read(autoscale, session, action, "show", "List a cluster's policies and newest decisions", show_scalers);
+  const PatchCommand set(autoscale, session, action, "set", "Replace a group's policy", set_scaler);
+  const PatchCommand off(autoscale, session, action, "off", "Remove a group's policy", remove_scaler);
+  const PatchCommand accept(autoscale, session, action, "accept", "Scale a group as advised", accept_advice);
+  for (const PatchCommand* command : {&set, &off, &accept}) command->item("group", "A node group or a companion");
+  add_scaler_options(set);
 }
 
 }  // namespace esaas::api::cli

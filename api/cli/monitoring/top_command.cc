@@ -77,7 +77,7 @@ Result<std::string> top_screen(const Session& session, const TopOptions& options
       of_fleet ? with_query("/v1/signals", {{"tenant", options.tenant}, {"by", options.by}, {"limit", options.limit}})
                : with_query(cluster_path(options.cluster, "/signals"), {{"from", options.from}, {"to", options.to}});
   ESAAS_TRY(const json::object answer, session.get(target));
-  if (session.json) return json::serialize(answer) + "\n";
+  if (session.json) return session.data_text(answer);
   return of_fleet ? fleet_screen(session, answer) : cluster_screen(answer);
 }
 
@@ -108,7 +108,10 @@ void add_top_command(CLI::App& app, Session& session, Action& action) {
   top->add_option("--by", options->by, "The signal to sort by, such as lag, disk or search_rate; default cpu")
       ->excludes(cluster);
   top->add_option("--tenant", options->tenant, "Only this tenant's clusters")->excludes(cluster);
-  top->add_option("--limit", options->limit, "Number of clusters")->capture_default_str()->excludes(cluster);
+  top->add_option("--limit", options->limit, "Number of clusters")
+      ->type_name("UINT")
+      ->capture_default_str()
+      ->excludes(cluster);
   top->add_flag("--once", options->once, "Print once, as without a terminal");
   top->callback([options, &session, &action] { action = [options, &session] { return run_top(session, *options); }; });
 }

@@ -1,7 +1,5 @@
 // esaas operation submit -f FILE
 
-#include <boost/json/serialize.hpp>
-
 #include <algorithm>
 #include <iostream>
 #include <memory>
@@ -66,6 +64,8 @@ int run_batch(const Session& session, const ChangeOptions& change, const json::a
     const auto answer =
         send_change(session, of_batch, "POST", "/v1/operations/batch", {{"operations", std::move(part)}});
     if (!answer) return print_error(answer.error());
+    if (answer->at("results").as_array().size() != end - begin)
+      return print_error({ErrorCode::kInternal, "the server's answer does not have one result for each operation"});
     std::size_t at = begin;
     for (const json::value& value : answer->at("results").as_array()) {
       const json::object& result = value.as_object();
@@ -86,7 +86,7 @@ int run_batch(const Session& session, const ChangeOptions& change, const json::a
       ++at;
     }
   }
-  if (session.json) std::cout << json::serialize(answers) << "\n";
+  if (session.json) session.print_data(answers);
   if (!change.wait) return code;
   for (const std::string& operation : accepted) {
     code = std::max(code, wait_for_operation(session, operation, change.timeout_s));
@@ -123,7 +123,7 @@ void add_batch_command(CLI::App& operation, Session& session, Action& action) {
       ->required();
   command->add_option("--reason", options->change.reason, "Reason for operations without one, kept in the audit log");
   command->add_option("--emergency", options->change.emergency, "Why a freeze is overridden, kept in the audit log");
-  command->add_option("--timeout", options->change.timeout_s, "Timeout of --wait for each operation, in seconds")
+  command->add_option("--timeout", options->change.timeout_s, "Timeout of --wait for each operation")
       ->capture_default_str();
   command->add_flag("--wait,-w", options->change.wait, "Wait until all operations have ended and show their progress");
   command->add_flag("--dry-run,-n", options->change.dry_run,

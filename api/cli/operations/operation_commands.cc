@@ -1,7 +1,5 @@
 // esaas operation ...
 
-#include <boost/json/serialize.hpp>
-
 #include <iostream>
 #include <memory>
 
@@ -86,9 +84,7 @@ int control(const Session& session, const OperationOptions& options, const std::
   if (options.change.dry_run) return run_change(session, options.change, "POST", target, body);
   const auto answer = send_change(session, options.change, "POST", target, body);
   if (!answer) return print_error(answer.error());
-  std::cout << (session.json ? boost::json::serialize(*answer)
-                             : options.operation + ": " + path.substr(1) + " accepted")
-            << "\n";
+  session.print_outcome(*answer, options.operation + ": " + path.substr(1) + " accepted");
   // What was taken back, and what the nodes still go through.
   if (session.json || path != kCancel) return kSuccess;
   const auto ended = session.get(operation_path(options.operation));
@@ -104,7 +100,7 @@ void add_control_options(CLI::App& command, ChangeOptions& change) {
 
 void add_override_options(CLI::App& command, OperationOptions& options) {
   command.add_option("--node", options.node, "Only for this node");
-  command.add_option("--why,--reason", options.why, "Reason for the change, kept in the audit log")->required();
+  command.add_option("--reason,--why", options.why, "Reason for the change, kept in the audit log")->required();
   add_control_options(command, options.change);
 }
 
@@ -147,7 +143,7 @@ void add_operation_commands(CLI::App& app, Session& session, Action& action) {
   auto waited = std::make_shared<OperationOptions>();
   auto* wait = add(*operation, waited, "wait",
                    "Wait until the operation has ended and show its progress; the exit code is its result");
-  wait->add_option("--timeout", waited->timeout_s, "Seconds")->capture_default_str();
+  wait->add_option("--timeout", waited->timeout_s, "How long to wait")->capture_default_str();
   wait->callback([waited, &session, &action] {
     action = [waited, &session] { return wait_for_operation(session, waited->operation, waited->timeout_s); };
   });

@@ -1,19 +1,18 @@
 // esaas why ..., esaas undo ...
 
-#include <boost/json/serialize.hpp>
-
 #include <iostream>
 #include <memory>
 
 #include "api/cli/change.h"
 #include "api/cli/commands.h"
+#include "api/cli/installation/condition_text.h"
 #include "core/base/url.h"
 
 namespace esaas::api::cli {
 namespace {
 
 struct WhyOptions {
-  std::string name, node, confirm;
+  std::string name, node, confirm, tenant, severity, type;
   ChangeOptions change;
 };
 
@@ -21,7 +20,7 @@ int print_why(const Session& session, const std::string& path) {
   if (session.json) {
     const auto answer = session.get(path);
     if (!answer) return print_error(answer.error());
-    std::cout << boost::json::serialize(*answer) << "\n";
+    session.print_data(*answer);
     return kSuccess;
   }
   const auto client = session.connect();
@@ -37,8 +36,28 @@ int print_why(const Session& session, const std::string& path) {
 }  // namespace
 
 void add_why_commands(CLI::App& app, Session& session, Action& action) {
-  auto* why = app.add_subcommand("why", "Explain what a cluster, operation or node is waiting for");
+  auto* why = app.add_subcommand("why", "Explain what is wrong or waiting, and what to do");
   why->require_subcommand(1);
+  auto fleet = std::make_shared<WhyOptions>();
+  auto* of_fleet = why->add_subcommand("fleet", "List all conditions, worst first");
+  of_fleet->add_option("--tenant", fleet->tenant, "Only those of this tenant");
+  of_fleet->add_option("--severity", fleet->severity, "This and worse: info, warning or critical");
+  of_fleet->add_option("--type", fleet->type, "Only those of this type, such as red");
+  of_fleet->callback([fleet, &session, &action] {
+    action = [fleet, &session] {
+      const auto target = with_query("/v1/conditions",
+                                     {{"tenant", fleet->tenant}, {"severity", fleet->severity}, {"type", fleet->type}});
+      return print_conditions(session, session.list(target, 0), "condition",
+                              {{"SEVERITY", "severity"},
+                               {"TYPE", "type"},
+                               {"SUBJECT", "subject.name"},
+                               {"NODE", "node"},
+                               {"OPERATION", "operation"},
+                               {"RULE", "rule"},
+                               {"MESSAGE", "message"},
+                               {"REMEDY", "remedy"}});
+    };
+  });
   auto cluster = std::make_shared<WhyOptions>();
   auto* of_cluster = why->add_subcommand("cluster", "Explain a cluster");
   of_cluster->add_option("cluster", cluster->name, "The cluster's name")->required();

@@ -1,12 +1,11 @@
 // esaas person ...
 
-#include <boost/json/serialize.hpp>
-
 #include <iostream>
 #include <memory>
 #include <optional>
 
 #include "api/cli/commands.h"
+#include "api/cli/compared_change.h"
 #include "core/base/text.h"
 #include "core/base/url.h"
 #include "store/os/secret_file.h"
@@ -65,9 +64,9 @@ int send_person(const Session& session, const PersonOptions& options, const Pers
   } else {
     target.append("/").append(percent_encode(options.name)).append(request.path_end);
   }
-  const auto answer = send_change(session, {}, request.method, target, *body);
+  const auto answer = send_and_compare(session, {}, request.method, target, *body);
   if (!answer) return print_error(answer.error());
-  std::cout << (session.json ? json::serialize(*answer) : options.name + " " + std::string(request.done)) << "\n";
+  session.print_outcome(*answer, options.name + " " + std::string(request.done));
   return kSuccess;
 }
 
@@ -134,7 +133,7 @@ void add_person_commands(CLI::App& app, Session& session, Action& action) {
          "--enable", [options] { options->disabled = false; }, "Allow sign-ins again")
       ->excludes(disable);
   add("sign-out", "End all sessions of a person", {"DELETE", "/sessions", "signed out"});
-  add("remove", "Remove an account with its sessions and personal tokens", {"DELETE", "", "removed"})->alias("delete");
+  add("remove", "Remove an account with its sessions and personal tokens", {"DELETE", "", "removed"});
 }
 
 }  // namespace esaas::api::cli

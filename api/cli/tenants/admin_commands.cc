@@ -1,7 +1,6 @@
 // esaas tenant ..., esaas token ...
 
 #include <boost/json/array.hpp>
-#include <boost/json/serialize.hpp>
 
 #include <fcntl.h>
 #include <unistd.h>
@@ -23,16 +22,6 @@ struct AdminOptions {
   std::string name, tenant, role, description, service, expires_at, out;
 };
 using Options = std::shared_ptr<AdminOptions>;
-
-/// Sends a change and gives the answer's object.
-Result<json::object> change(const Session& session, std::string_view method, std::string target,
-                            const json::object& body) {
-  ESAAS_TRY(const auto client, session.connect());
-  Query query{.method = method, .target = std::move(target), .body = body.empty() ? "" : json::serialize(body)};
-  ESAAS_TRY(auto reply, client->send(query));
-  ESAAS_TRY(const auto good, expect_success(std::move(reply)));
-  return to_object(good);
-}
 
 /// A new file that only its owner reads, for a token as its one line. It is made before the token, which nobody would
 /// know if it could not be; and is gone when nothing was written to it.
@@ -71,26 +60,26 @@ int issue(const Session& session, const AdminOptions& options) {
   if (!options.tenant.empty()) body["tenant"] = options.tenant;
   if (!options.description.empty()) body["description"] = options.description;
   if (!options.service.empty()) body["service"] = options.service;
-  if (!options.expires_at.empty()) body["expires_at"] = options.expires_at;
+  if (!options.expires_at.empty()) body["expires_at"] = from_local_time(options.expires_at);
   std::optional<TokenFile> file;
   if (!options.out.empty()) {
     const auto made = file.emplace(options.out).check();
     if (!made) return print_error(made.error());
   }
-  auto answer = change(session, "POST", "/v1/tokens", body);
+  auto answer = send_change(session, {}, "POST", "/v1/tokens", body);
   if (!answer) return print_error(answer.error());
   if (file) {
     const auto written = file->write(cell(*answer, "token"));
     if (!written) {
       // Nobody knows it, and nobody shall find it alive.
-      const auto revoked = change(session, "DELETE", "/v1/tokens/" + cell(*answer, "token_id"), {});
+      const auto revoked = send_change(session, {}, "DELETE", "/v1/tokens/" + cell(*answer, "token_id"), {});
       if (!revoked) print_error(revoked.error());
       return print_error(written.error());
     }
     answer->erase("token");
   }
   if (session.json) {
-    std::cout << json::serialize(*answer) << "\n";
+    session.print_data(*answer);
     return kSuccess;
   }
   std::cout << cell(*answer, "token_id") << " (" << cell(*answer, "role") << ") expires " << cell(*answer, "expires_at")
@@ -108,10 +97,8 @@ void add_delete_tenant(CLI::App& tenant, Session& session, Action& action) {
   command->add_option("--reason", reason->reason, "Reason for the change, kept in the audit log");
   command->callback([name, reason, &session, &action] {
     action = [name, reason, &session] {
-      const auto answer = send_change(session, *reason, "DELETE", "/v1/tenants/" + percent_encode(*name), {});
-      if (!answer) return print_error(answer.error());
-      std::cout << (session.json ? json::serialize(*answer) : "tenant " + *name + " deleted") << "\n";
-      return static_cast<int>(kSuccess);
+      return run_logged_change(session, *reason, "DELETE", "/v1/tenants/" + percent_encode(*name), {},
+                               "tenant " + *name + " deleted");
     };
   });
 }
@@ -132,10 +119,8 @@ void add_tenants(CLI::App& app, Session& session, Action& action) {
   create->add_option("name", options->name, "Lower-case letters, digits and dashes")->required();
   create->callback([options, &session, &action] {
     action = [options, &session] {
-      const auto answer = change(session, "POST", "/v1/tenants", {{"name", options->name}});
-      if (!answer) return print_error(answer.error());
-      std::cout << (session.json ? json::serialize(*answer) : "tenant " + options->name + " created") << "\n";
-      return static_cast<int>(kSuccess);
+      return run_logged_change(session, {}, "POST", "/v1/tenants", {{"name", options->name}},
+                               "tenant " + options->name + " created");
     };
   });
 }
@@ -175,10 +160,8 @@ void add_admin_commands(CLI::App& app, Session& session, Action& action) {
   revoke->add_option("id", revoked->name, "The token's id, such as tok-1f2e3d4c5b6a")->required();
   revoke->callback([revoked, &session, &action] {
     action = [revoked, &session] {
-      const auto answer = change(session, "DELETE", "/v1/tokens/" + percent_encode(revoked->name), {});
-      if (!answer) return print_error(answer.error());
-      std::cout << (session.json ? json::serialize(*answer) : revoked->name + " revoked") << "\n";
-      return static_cast<int>(kSuccess);
+      return run_logged_change(session, {}, "DELETE", "/v1/tokens/" + percent_encode(revoked->name), {},
+                               revoked->name + " revoked");
     };
   });
 }

@@ -10,7 +10,10 @@
 #include <thread>
 
 #include "api/cli/commands.h"
+#include "api/cli/unit_text.h"
+#include "core/base/json_reading.h"
 #include "core/base/url.h"
+#include "core/definition/changes.h"
 
 namespace esaas::api::cli {
 namespace {
@@ -24,17 +27,19 @@ struct Amounts {
   std::array<std::optional<std::uint64_t>, kResources.size()> of;  // in the order of kResources
 };
 struct QuotaOptions {
-  std::string tenant, reason, idempotency_key;
+  std::string tenant;
+  ChangeOptions change;
   Amounts guarantee, limit;
-  bool none = false, dry_run = false, wait = false;
+  bool none = false, merges = false, wait = false;
   std::uint32_t timeout_s = 60;
 };
 
 std::string quota_target(const std::string& tenant) { return "/v1/tenants/" + percent_encode(tenant) + "/quota"; }
 
-json::object to_json(const Amounts& amounts) {
+json::object amounts_over(const json::object& kept, const Amounts& amounts) {
   json::object object;
   for (std::size_t i = 0; i < kResources.size(); ++i) {
+    if (kept.contains(kResources[i])) object[kResources[i]] = kept.at(kResources[i]);
     if (amounts.of[i]) object[kResources[i]] = *amounts.of[i];
   }
   return object;
@@ -75,7 +80,7 @@ int show(const Session& session, const std::string& tenant) {
   const auto quota = session.get(quota_target(tenant));
   if (!quota) return print_error(quota.error());
   if (session.json) {
-    std::cout << json::serialize(*quota) << "\n";
+    session.print_data(*quota);
   } else {
     print_quota(session, *quota);
   }
@@ -94,48 +99,42 @@ int wait_for_quota(const Session& session, const QuotaOptions& options) {
     }
     if (std::chrono::steady_clock::now() > end) {
       std::cerr << "esaas: the master has not answered within " << options.timeout_s
-                << " s; the request is retried until it does: esaas tenant quota get " << options.tenant << "\n";
+                << " s; the request is retried until it does: esaas tenant show --quota " << options.tenant << "\n";
       return kWaitEnded;
     }
     std::this_thread::sleep_for(kLookInterval);
   }
 }
 
-Result<json::object> send(const Session& session, const QuotaOptions& options) {
-  json::object body{{"guarantee", to_json(options.guarantee)}, {"limit", to_json(options.limit)}};
-  Query query{.method = "PUT", .target = quota_target(options.tenant), .body = json::serialize(body)};
-  if (options.dry_run) query.target += "?dry_run=true";
-  if (!options.reason.empty()) query.headers.emplace_back("X-Reason", options.reason);
-  if (!options.idempotency_key.empty()) query.headers.emplace_back("Idempotency-Key", options.idempotency_key);
-  ESAAS_TRY(const auto client, session.connect());
-  ESAAS_TRY(auto reply, client->send(query));
-  ESAAS_TRY(const auto good, expect_success(std::move(reply)));
-  return to_object(good);
-}
-
 int set(const Session& session, const QuotaOptions& options) {
-  const bool names_any = !to_json(options.guarantee).empty() || !to_json(options.limit).empty();
+  const bool names_any = !amounts_over({}, options.guarantee).empty() || !amounts_over({}, options.limit).empty();
   if (names_any == options.none) {
-    return print_error({ErrorCode::kInvalidArgument, "specify the amounts of the new quota, or --none to remove it",
-                        "limit", "required"});
+    return print_error({ErrorCode::kInvalidArgument,
+                        "specify the amounts of the new quota, or use `esaas tenant quota remove`", "limit",
+                        "required"});
   }
-  const auto answer = send(session, options);
+  ChangeOptions change = options.change;
+  const std::string target = quota_target(options.tenant);
+  const auto now = options.merges ? read_for_change(session, target, change) : session.get(target);
+  if (!now) return print_error(now.error());
+  const json::object& before = object_at(*now, {now->contains("intended") ? "intended" : "quota"});
+  const json::object kept = options.merges ? before : json::object();
+  const json::object quota{{"guarantee", amounts_over(object_at(kept, {"guarantee"}), options.guarantee)},
+                           {"limit", amounts_over(object_at(kept, {"limit"}), options.limit)}};
+  change.told = definition::changes_between(before, quota);
+  change.done = "accepted and being sent to the master; check with: esaas tenant show --quota " + options.tenant;
+  if (!options.wait || change.dry_run) return run_change(session, change, "PUT", target, quota);
+  const auto answer = send_change(session, change, "PUT", target, quota);
   if (!answer) return print_error(answer.error());
-  if (options.wait && !options.dry_run) return wait_for_quota(session, options);
-  if (session.json) {
-    std::cout << json::serialize(*answer) << "\n";
-  } else if (options.dry_run) {
-    std::cout << "the quota of tenant " << options.tenant << " would be sent to the master\n";
-  } else {
-    std::cout << "accepted and being sent to the master; check with: esaas tenant quota get " << options.tenant << "\n";
-  }
-  return kSuccess;
+  print_changes(session, change, *answer);
+  return wait_for_quota(session, options);
 }
 
 void add_amounts(CLI::App& command, const std::string& what, const std::string& meaning, Amounts& amounts) {
   constexpr std::array kFlags{"cpus-milli", "mem-mib", "disk-mib"};
   for (std::size_t i = 0; i < kFlags.size(); ++i) {
-    command.add_option("--" + what + "-" + kFlags[i], amounts.of[i], meaning);
+    command.add_option("--" + what + "-" + kFlags[i], amounts.of[i], meaning)
+        ->transform(in_unit(unit_of(kResources[i]).value()));
   }
 }
 
@@ -155,11 +154,9 @@ void add_quota_commands(CLI::App& tenant, Session& session, Action& action) {
   add_amounts(*change, "guarantee", "Amount guaranteed to the tenant", options->guarantee);
   add_amounts(*change, "limit", "The most that the tenant may have", options->limit);
   change->add_flag("--none", options->none, "Remove guarantee and limit");
-  change->add_option("--reason", options->reason, "Reason for the change, kept in the audit log");
-  change->add_option("--idempotency-key", options->idempotency_key,
-                     "A repeated request with the same key returns the first answer");
-  change->add_flag("--dry-run", options->dry_run, "Show the consequences without changing anything");
-  change->add_flag("--wait", options->wait, "Wait until the master has answered");
+  change->add_flag("--merge", options->merges, "Change only what is named, and keep the rest")->excludes("--none");
+  add_logged_change_options(*change, options->change);
+  change->add_flag("--wait,-w", options->wait, "Wait until the master has answered");
   change->add_option("--timeout", options->timeout_s, "Timeout of --wait in seconds");
   change->callback([options, &session, &action] { action = [options, &session] { return set(session, *options); }; });
 }

@@ -143,7 +143,7 @@ groups:
       - alert: EsaasClusterRed
         expr: |
           max by (cluster, tenant) (esaas_cluster_shards{state="unassigned"})
-          and on (cluster) esaas_cluster_health{status="red"} == 1
+          and on (cluster) esaas_cluster_conditions{type="red"} > 0
           and on (cluster) esaas_cluster_serving == 1
         for: 2m
         labels: {severity: critical}
@@ -152,7 +152,7 @@ groups:
       - alert: EsaasClusterYellow
         expr: |
           max by (cluster, tenant) (esaas_cluster_shards{state="unassigned"})
-          and on (cluster) esaas_cluster_health{status="yellow"} == 1
+          and on (cluster) esaas_cluster_conditions{type="yellow"} > 0
           and on (cluster) esaas_cluster_serving == 1
         for: 30m
         labels: {severity: warning}
@@ -160,7 +160,7 @@ groups:
           summary: 'The cluster has been yellow for 30 minutes. Unassigned shards: {{ $value | printf "%.0f" }}.'
       - alert: EsaasClusterHealthUnknown
         expr: |
-          max by (cluster, tenant) (esaas_cluster_health{status="unknown"}) == 1
+          max by (cluster, tenant) (esaas_cluster_conditions{type="silent"}) > 0
           and on (cluster) esaas_cluster_serving == 1
         for: 5m
         labels: {severity: critical}
@@ -202,7 +202,7 @@ groups:
           summary: 'The follower is {{ $value | humanizeDuration }} behind its source.'
       - alert: EsaasClusterSetAside
         expr: |
-          esaas_cluster_holds{rule=~"planning_failed|planning_hung"} > 0
+          sum without (type, severity) (esaas_cluster_conditions{type="set_aside"}) > 0
           and on (cluster) esaas_cluster_serving == 1
         for: 1m
         labels: {severity: critical}
@@ -210,15 +210,39 @@ groups:
           summary: 'The controller has set the cluster aside ({{ $labels.rule }}): nothing heals it.'
       - alert: EsaasHeldTooLong
         expr: |
-          esaas_cluster_holds > 0
+          sum without (type, severity) (esaas_cluster_conditions{rule!="", severity!="info"}) > 0
           and on (cluster) esaas_cluster_serving == 1
         for: 1h
         labels: {severity: warning}
         annotations:
           summary: 'The rule {{ $labels.rule }} has blocked work for an hour. Holds: {{ $value | printf "%.0f" }}.'
+      # For every type without a rule of its own. An alert is a condition too, and must not keep itself firing.
+      - alert: EsaasClusterNeedsAttention
+        expr: |
+          sum by (cluster, tenant, type) (esaas_cluster_conditions{severity!="info", rule="",
+            type!~"alert|red|yellow|silent|node_down|scaling_advised"}) > 0
+          and on (cluster) esaas_cluster_serving == 1
+        for: 30m
+        labels: {severity: warning}
+        annotations:
+          summary: 'The condition {{ $labels.type }} has lasted for 30 minutes.'
 
   - name: esaas-controller
     rules:
+      - alert: EsaasCampaignPaused
+        expr: sum(esaas_conditions{type="campaign_paused"}) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: 'Campaigns that are paused: {{ $value | printf "%.0f" }}.'
+      - alert: EsaasServiceNeedsAttention
+        expr: |
+          sum by (type) (esaas_conditions{severity!="info", subject!="cluster",
+            type!~"alert|campaign_paused|log_unwritable|platform_disconnected|no_standby|sink_stalled|unsafe_setup"}) > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: 'The condition {{ $labels.type }} has lasted for 10 minutes.'
       # The controller cannot receive this alert or EsaasLogNotWritable: give Alertmanager a second receiver.
       - alert: EsaasControllerDown
         expr: up{job="esaas"} == 0

@@ -16,6 +16,23 @@ billing::PriceBook price_book_of(const state::Fleet& head) {
   return billing::PriceBook({head.price_lists().begin(), head.price_lists().end()});
 }
 
+boost::json::object MonthlyCost::shown() const {
+  return {{"currency", currency},
+          {"before", billing::to_decimal(before, digits)},
+          {"after", billing::to_decimal(after, digits)}};
+}
+
+Result<std::optional<MonthlyCost>> monthly_cost(const billing::PriceBook& book, const state::Cluster* before,
+                                                const state::Cluster& after, Time now) {
+  const model::PriceList* prices = book.in_force(after.tenant(), to_us(now));
+  if (prices == nullptr) return std::nullopt;
+  MonthlyCost cost{prices->currency(), prices->minor_digits()};
+  ESAAS_TRY(cost.before,
+            before == nullptr ? 0 : store::Quote(*before, prices).cost(store::kHoursPerMonth, cost.digits));
+  ESAAS_TRY(cost.after, store::Quote(after, prices).cost(store::kHoursPerMonth, cost.digits));
+  return cost;
+}
+
 Result<boost::json::object> present_quote(const Call& call, const state::Cluster& cluster) {
   using enum billing::BillKind;
   const billing::PriceBook book = price_book_of(*call.foundation.front.head());

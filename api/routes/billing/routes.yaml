@@ -124,6 +124,7 @@
           application/json: {schema: {$ref: '#/components/schemas/invoice'}}
           text/html: {schema: {type: string}}
 /v1/seller:
+  x-resource: seller
   get:
     operationId: get_seller
     summary: Get the seller on invoices
@@ -161,6 +162,7 @@
 /v1/tenants/{tenant}/billing-terms:
   parameters:
     - {name: tenant, in: path, required: true, schema: {type: string}}
+  x-resource: billing_terms
   get:
     operationId: get_billing_terms
     summary: Get a tenant's billing terms
@@ -181,6 +183,7 @@
 /v1/tenants/{tenant}/budget:
   parameters:
     - {name: tenant, in: path, required: true, schema: {type: string}}
+  x-resource: budget
   get:
     operationId: get_budget
     summary: Get a tenant's monthly budget and its last alert

@@ -8,6 +8,7 @@
 #include <map>
 
 #include "api/routes/body.h"
+#include "api/routes/clusters/cluster_routes.h"
 #include "api/routes/handlers.h"
 #include "api/routes/page.h"
 #include "api/routes/query.h"
@@ -22,52 +23,24 @@ namespace {
 
 namespace json = boost::json;
 
-/// What the open campaigns have yet to do to clusters and agents. Their owners learn no more of a campaign than this.
-class Planned {
- public:
-  explicit Planned(const state::Fleet& head) {
-    for (const model::Campaign& campaign : head.campaigns()) {
-      auto& by_name = campaign.plan().has_agents() ? by_agent_ : by_cluster_;
-      for (const model::Target& target : campaign.waiting()) by_name.emplace(target.name(), Entry{&campaign, false});
-      for (const model::CampaignStep& step : campaign.steps())
-        by_name.emplace(step.target().name(), Entry{&campaign, true});
-    }
+/// A cluster's owner learns no more of a campaign than this.
+json::array present_planned(const std::vector<reports::PlannedWork::Entry>& entries) {
+  json::array items;
+  for (const auto& [campaign, has_begun, node] : entries) {
+    const bool is_paused = campaign->status() == model::CAMPAIGN_STATUS_PAUSED;
+    json::object item{{"campaign", campaign->id()},
+                      {"work", store::work_in_words(campaign->plan())},
+                      {"status", has_begun   ? "begun"
+                                 : is_paused ? "paused"
+                                             : "waiting"},
+                      {"by_platform", campaign->tenant().empty()},
+                      {"is_emergency", campaign->has_emergency()},
+                      {"reason", campaign->reason()}};
+    if (!node.empty()) item["node"] = node;
+    items.push_back(std::move(item));
   }
-
-  [[nodiscard]] json::array of(const state::Cluster& cluster) const {
-    json::array items;
-    for (auto [one, end] = by_cluster_.equal_range(cluster.name()); one != end; ++one) {
-      if (cluster.created_seq() < one->second.campaign->requested_seq()) items.push_back(present(one->second));
-    }
-    for (const state::Node& node : cluster.nodes()) {
-      for (auto [one, end] = by_agent_.equal_range(node.place().agent_id()); one != end; ++one)
-        items.emplace_back(present(one->second)).as_object()["node"] = node.name();
-    }
-    return items;
-  }
-
- private:
-  struct Entry {
-    const model::Campaign* campaign;
-    bool has_begun;
-  };
-
-  static json::object present(const Entry& entry) {
-    const model::Campaign& campaign = *entry.campaign;
-    const bool is_paused = campaign.status() == model::CAMPAIGN_STATUS_PAUSED;
-    return {{"campaign", campaign.id()},
-            {"work", store::work_in_words(campaign.plan())},
-            {"status", entry.has_begun ? "begun"
-                       : is_paused     ? "paused"
-                                       : "waiting"},
-            {"by_platform", campaign.tenant().empty()},
-            {"is_emergency", campaign.has_emergency()},
-            {"reason", campaign.reason()}};
-  }
-
-  std::multimap<std::string_view, Entry> by_cluster_;
-  std::multimap<std::string_view, Entry> by_agent_;
-};
+  return items;
+}
 
 json::object calendar_of(const state::Fleet& head, const state::Cluster& cluster, json::array planned,
                          state::Timetable& timetable, Time now) {
@@ -129,49 +102,8 @@ Result<command::DeclareFreeze> read_freeze(const Call& call) {
   return freeze;
 }
 
-}  // namespace
-
-Result<http::Response> list_calendars(Call& call) {
-  Query query(call.target);
-  const Page page = read_page(query);
-  std::string tenant = query.text("tenant");
-  const std::string name = query.text("cluster");
-  const bool only_planned = query.flag("planned");
-  ESAAS_CHECK(query.done());
-  bind_tenant(call, tenant);
-  const auto head = call.foundation.front.head();
-  const Planned planned(*head);
-  state::Timetable timetable(*head);
-  PageBuilder builder(page);
-  bool is_known = name.empty();
-  for (const auto& cluster : call.foundation.front.fleet_of(tenant).clusters) {
-    if (!name.empty() && cluster->name() != name) continue;
-    is_known = true;
-    if (!builder.is_after_cursor(cluster->name())) continue;
-    json::array work = planned.of(*cluster);
-    if (work.empty() && (only_planned || (name.empty() && cluster->has_deleted()))) continue;
-    if (!builder.add(cluster->name(), calendar_of(*head, *cluster, std::move(work), timetable, call.foundation.now())))
-      break;
-  }
-  if (!is_known) return fail(ErrorCode::kNotFound, "there is no cluster " + name);
-  return http::json_response(builder.finish());
-}
-
-Result<http::Response> get_tenant_windows(Call& call) {
-  ESAAS_CHECK(Query(call.target).done());
-  ESAAS_TRY(const auto tenant, find_visible_tenant(call, call.parameters[0]));
-  return http::json_response(esaas::to_json(tenant->calendar().windows()));
-}
-
-Answer set_tenant_windows(Call& call) { return set_windows(call, {.tenant = call.parameters[0]}); }
-Answer set_cluster_windows(Call& call) { return set_windows(call, {.cluster = call.parameters[0]}); }
-
-Result<http::Response> list_freezes(Call& call) {
-  Query query(call.target);
-  const Page page = read_page(query);
-  std::string tenant = query.text("tenant");
-  ESAAS_CHECK(query.done());
-  bind_tenant(call, tenant);
+/// Those that concern the tenant, by id. An empty tenant is all of them.
+std::map<std::uint64_t, json::object> freezes_for(const Call& call, const std::string& tenant) {
   std::map<std::uint64_t, json::object> items;
   const auto add = [&](const model::ChangeCalendar& calendar, const std::string& owner, const std::string& cluster) {
     for (const model::Freeze& freeze : calendar.freezes()) {
@@ -186,11 +118,71 @@ Result<http::Response> list_freezes(Call& call) {
   }
   for (const auto& cluster : call.foundation.front.fleet_of(tenant).clusters)
     add(cluster->calendar(), cluster->tenant(), cluster->name());
+  return items;
+}
+
+}  // namespace
+
+Result<http::Response> list_calendars(Call& call) {
+  Query query(call.target);
+  const Page page = read_page(query);
+  std::string tenant = query.text("tenant");
+  const std::string name = query.text("cluster");
+  const bool only_planned = query.flag("planned");
+  ESAAS_CHECK(query.done());
+  bind_tenant(call, tenant);
+  const auto head = call.foundation.front.head();
+  const auto planned = call.foundation.planned->of(head);
+  state::Timetable timetable(*head);
   PageBuilder builder(page);
-  for (auto& [id, item] : items) {
+  bool is_known = name.empty();
+  for (const auto& cluster : call.foundation.front.fleet_of(tenant).clusters) {
+    if (!name.empty() && cluster->name() != name) continue;
+    is_known = true;
+    if (!builder.is_after_cursor(cluster->name())) continue;
+    json::array work = present_planned(planned->of(*cluster));
+    if (work.empty() && (only_planned || (name.empty() && cluster->has_deleted()))) continue;
+    if (!builder.add(cluster->name(), calendar_of(*head, *cluster, std::move(work), timetable, call.foundation.now())))
+      break;
+  }
+  if (!is_known) return fail(ErrorCode::kNotFound, "there is no cluster " + name);
+  return http::json_response(builder.finish());
+}
+
+Result<http::Response> get_tenant_windows(Call& call) {
+  ESAAS_CHECK(Query(call.target).done());
+  ESAAS_TRY(const auto tenant, find_visible_tenant(call, call.parameters[0]));
+  return http::json_response(esaas::to_json(tenant->calendar().windows()));
+}
+
+Result<http::Response> get_cluster_windows(Call& call) {
+  ESAAS_CHECK(Query(call.target).done());
+  ESAAS_TRY(const auto cluster, find_cluster(call, call.parameters[0]));
+  return http::json_response(esaas::to_json(cluster->calendar().windows()));
+}
+
+Answer set_tenant_windows(Call& call) { return set_windows(call, {.tenant = call.parameters[0]}); }
+Answer set_cluster_windows(Call& call) { return set_windows(call, {.cluster = call.parameters[0]}); }
+
+Result<http::Response> list_freezes(Call& call) {
+  Query query(call.target);
+  const Page page = read_page(query);
+  std::string tenant = query.text("tenant");
+  ESAAS_CHECK(query.done());
+  bind_tenant(call, tenant);
+  PageBuilder builder(page);
+  for (auto& [id, item] : freezes_for(call, tenant)) {
     if (builder.is_after_cursor(padded(id)) && !builder.add(padded(id), std::move(item))) break;
   }
   return http::json_response(builder.finish());
+}
+
+Result<http::Response> get_freeze(Call& call) {
+  ESAAS_CHECK(Query(call.target).done());
+  for (const auto& [id, item] : freezes_for(call, call.caller.tenant)) {
+    if (std::to_string(id) == call.parameters[0]) return http::json_response(item);
+  }
+  return fail(ErrorCode::kNotFound, "there is no freeze " + call.parameters[0]);
 }
 
 Answer declare_freeze(Call& call) {

@@ -8,7 +8,8 @@
 #include <algorithm>
 #include <map>
 
-#include "api/routes/billing/quote_text.h"
+#include "api/routes/clusters/cluster_routes.h"
+#include "api/routes/operations/many_previews.h"
 #include "api/routes/submit.h"
 #include "core/base/proto_json.h"
 #include "core/commands/campaign_targets.h"
@@ -16,8 +17,7 @@
 #include "core/events/event.pb.h"
 #include "core/state/campaigns.h"
 #include "reconcilers/fleet/campaigns/forecast.h"
-#include "reconcilers/fleet/preview/consequences.h"
-#include "store/billing/quote.h"
+#include "reconcilers/fleet/preview/deletions.h"
 #include "store/views/campaign_sentences.h"
 
 namespace esaas::api {
@@ -34,7 +34,8 @@ struct Outlook {
   model::Campaign campaign;
   loop::Picture fleet;
   std::vector<const state::Cluster*> clusters = {};  ///< of the fleet
-  loop::Front::Trials trials = {};                   ///< by target; none for agents
+  std::shared_ptr<ManyPreviews> previews = {};
+  std::map<std::string, Error> refusals = {};  ///< by cluster
   std::vector<LeftOut> left_out = {};
   bool needs_confirmation = false;
   Time now = {};
@@ -45,7 +46,7 @@ struct Outlook {
   }
 };
 
-asio::awaitable<Result<void>> try_targets(const Call& call, Outlook& outlook, int first, int end) {
+asio::awaitable<Result<loop::Front::Trials>> try_targets(const Call& call, const Outlook& outlook, int first, int end) {
   using Trials = Result<loop::Front::Trials>;
   std::vector<loop::Submission> operations;
   for (int i = first; i < end; ++i) {
@@ -57,29 +58,20 @@ asio::awaitable<Result<void>> try_targets(const Call& call, Outlook& outlook, in
                                                             &operations](std::function<void(Trials)> answer) {
     front.try_each(std::move(operations), std::move(answer));
   };
-  ESAAS_CO_TRY(auto trials, co_await ask_in_share(call.exchange, call.foundation.shares->previews, std::move(start),
-                                                  "the controller did not answer in time; a preview changes nothing"));
-  std::ranges::move(trials, std::back_inserter(outlook.trials));
-  co_return Result<void>{};
+  co_return co_await ask_in_share(call.exchange, call.foundation.shares->previews, std::move(start),
+                                  "the controller did not answer in time; a preview changes nothing");
 }
-
-/// By currency, in its minor unit.
-struct MonthlyCost {
-  std::uint32_t digits = 0;
-  std::int64_t before = 0;
-  std::int64_t after = 0;
-};
 
 class Answerer {
  public:
-  explicit Answerer(const Outlook& outlook) : outlook_(outlook), book_(price_book_of(*outlook.fleet.head)) {}
+  explicit Answerer(const Outlook& outlook) : outlook_(outlook) {}
 
   Result<json::object> answer() {
     const model::Campaign& campaign = outlook_.campaign;
     std::vector<const model::Target*> changed;
     for (int i = 0; i < campaign.waiting_size(); ++i) {
       const model::Target& target = campaign.waiting(i);
-      const bool is_accepted = campaign.plan().has_agents() || (outlook_.trials[static_cast<std::size_t>(i)] &&
+      const bool is_accepted = campaign.plan().has_agents() || (outlook_.previews->find(target.name()) != nullptr &&
                                                                 outlook_.find(target.name()) != nullptr);
       if (is_accepted) changed.push_back(&target);
     }
@@ -89,8 +81,7 @@ class Answerer {
     std::size_t next = 0;
     for (int i = 0; i < campaign.waiting_size(); ++i) {
       const bool is_changed = next < changed.size() && changed[next] == &campaign.waiting(i);
-      ESAAS_TRY(json::object item, item_of(i, is_changed ? &forecast.slots[next++] : nullptr));
-      items.push_back(std::move(item));
+      items.push_back(item_of(campaign.waiting(i), is_changed ? &forecast.slots[next++] : nullptr));
     }
     for (const LeftOut& one : outlook_.left_out) {
       ++counts_["refused"];
@@ -112,12 +103,12 @@ class Answerer {
                         {"takes_s", seconds_of(forecast.ends_at - outlook_.now)},
                         {"ends_at", to_rfc3339(forecast.ends_at)}};
     for (const char* outcome : {"changed", "skipped", "refused", "would_fail"}) answer[outcome] = counts_[outcome];
-    json::array& costs = answer["monthly_cost"].emplace_array();
-    for (const auto& [currency, cost] : costs_) {
-      costs.push_back(json::object{{"currency", currency},
-                                   {"before", billing::to_decimal(cost.before, cost.digits)},
-                                   {"after", billing::to_decimal(cost.after, cost.digits)}});
+    if (outlook_.campaign.plan().has_agents()) {
+      answer["monthly_cost"].emplace_array();
+      return answer;
     }
+    for (auto& member : outlook_.previews->sums()) answer[member.key()] = std::move(member.value());
+    answer["impact"].as_object()["seconds"] = answer.at("takes_s");
     return answer;
   }
 
@@ -125,8 +116,7 @@ class Answerer {
     return std::chrono::ceil<std::chrono::seconds>(duration).count();
   }
 
-  Result<json::object> item_of(int index, const campaigns::Slot* slot) {
-    const model::Target& target = outlook_.campaign.waiting(index);
+  json::object item_of(const model::Target& target, const campaigns::Slot* slot) {
     json::object item{{"target", target.name()}};
     std::string outcome = "changed";
     if (outlook_.campaign.plan().has_agents()) {
@@ -134,7 +124,7 @@ class Answerer {
     } else if (const state::Cluster* cluster = outlook_.find(target.name())) {
       item["tenant"] = cluster->tenant();
       item["version"] = cluster->spec().version();
-      ESAAS_TRY(outcome, describe_cluster(*cluster, outlook_.trials[static_cast<std::size_t>(index)], item));
+      outcome = describe_cluster(*cluster, item);
     } else {
       outcome = "skipped";
       item["why"] = "The cluster was deleted.";
@@ -168,67 +158,76 @@ class Answerer {
                           lacks_window ? " Their clusters have no window in common." : "");
   }
 
-  Result<std::string> describe_cluster(const state::Cluster& cluster, const Result<loop::Trial>& trial,
-                                       json::object& item) {
-    if (!trial) {
-      item["why"] = trial.error().detail;
-      return trial.error().rule == "changes_something" ? "skipped" : "refused";
+  std::string describe_cluster(const state::Cluster& cluster, json::object& item) {
+    ManyPreviews::Row* row = outlook_.previews->find(cluster.name());
+    if (row == nullptr) {
+      const Error& refusal = outlook_.refusals.at(cluster.name());
+      item["why"] = refusal.detail;
+      return refusal.rule == "changes_something" ? "skipped" : "refused";
     }
-    if (!trial->obstacles.empty()) {
-      item["why"] = fmt::format("{}", fmt::join(trial->obstacles, " "));
+    if (!row->obstacles.empty()) {
+      item["why"] = fmt::format("{}", fmt::join(row->obstacles, " "));
       return "would_fail";
     }
-    state::FleetState imagined;
-    const state::Cluster& after = imagined.clusters.emplace(cluster.name(), cluster).first->second;
-    for (event::Event event : trial->events) {
-      event.set_seq(imagined.seq() + 1);
-      state::evolve(imagined, event);
-    }
-    const auto nodes = reconcile::node_changes(&cluster, after, trial->events.front().operation_requested().request());
-    item["nodes"] = {{"restarted", nodes.restarted},
-                     {"added", nodes.added},
-                     {"removed", nodes.removed},
-                     {"all_at_once", nodes.all_at_once}};
+    for (auto& member : row->shown) item[member.key()] = std::move(member.value());
     if (!cluster.active_operation().empty()) {
       item["why"] = "Another operation is in progress.";
     } else if (cluster.phase() == state::CLUSTER_PHASE_RUNNING &&
                cluster.health().status() < model::HEALTH_STATUS_YELLOW) {
       item["why"] = "It is red, or does not answer.";
     }
-    const model::PriceList* prices = book_.in_force(cluster.tenant(), to_us(outlook_.now));
-    if (prices == nullptr) return "changed";
-    MonthlyCost& cost = costs_[prices->currency()];
-    cost.digits = prices->minor_digits();
-    ESAAS_TRY(const std::int64_t cost_before, store::Quote(cluster, prices).cost(store::kHoursPerMonth, cost.digits));
-    ESAAS_TRY(const std::int64_t cost_after, store::Quote(after, prices).cost(store::kHoursPerMonth, cost.digits));
-    cost.before += cost_before;
-    cost.after += cost_after;
     return "changed";
   }
 
   const Outlook& outlook_;
-  billing::PriceBook book_;
   std::map<std::string, std::uint64_t> counts_;  // by outcome
-  std::map<std::string, MonthlyCost> costs_;
 };
+
+std::vector<ManyPreviews::Row> rows_of(const Call& call, Outlook& outlook, int first, loop::Front::Trials trials) {
+  const loop::Front& front = call.foundation.front;
+  std::vector<ManyPreviews::Row> rows;
+  for (Result<loop::Trial>& trial : trials) {
+    const model::Target& target = outlook.campaign.waiting(first++);
+    auto cluster = front.cluster(target.name());
+    // A step begins only after the queue.
+    if (cluster != nullptr && !cluster->queued_operations().empty())
+      cluster = find_cluster_to_be(call, target.name()).value_or(cluster);
+    if (!trial || cluster == nullptr) {
+      outlook.refusals[target.name()] = trial ? Error{ErrorCode::kNotFound, "The cluster was deleted."} : trial.error();
+      continue;
+    }
+    std::vector<model::Request> requests(target.undo().begin(), target.undo().end());
+    if (requests.empty()) requests.push_back(trial->events.front().operation_requested().request());
+    outlook.needs_confirmation |=
+        outlook.campaign.plan().unconfirmed() &&
+        reconcile::may_delete(*cluster, requests.front(), front.tenant(cluster->tenant()).get());
+    // A request may have 512 KiB, so equal ones are shared.
+    const auto bytes = [](const model::Request& one) { return one.SerializeAsString(); };
+    const bool is_same = !rows.empty() && std::ranges::equal(*rows.back().requests, requests, {}, bytes, bytes);
+    auto shared = is_same ? rows.back().requests : std::make_shared<const ManyPreviews::Requests>(std::move(requests));
+    rows.push_back({cluster, std::move(shared), std::move(trial->seen)});
+  }
+  return rows;
+}
 
 /// A request that lacks only its confirmation is shown as it would be with one.
 asio::awaitable<Result<void>> try_all(const Call& call, Outlook& outlook) {
   const int total = outlook.campaign.plan().has_agents() ? 0 : outlook.campaign.waiting_size();
   for (int first = 0; first < total; first += kTrialsAtOnce) {
     const int end = std::min(first + kTrialsAtOnce, total);
-    ESAAS_CO_CHECK(co_await try_targets(call, outlook, first, end));
+    ESAAS_CO_TRY(auto trials, co_await try_targets(call, outlook, first, end));
     const auto lacks_confirmation = [](const Result<loop::Trial>& trial) {
       return !trial && trial.error().field == "confirm";
     };
-    if (outlook.needs_confirmation || !outlook.campaign.plan().has_request() ||
-        std::none_of(outlook.trials.begin() + first, outlook.trials.end(), lacks_confirmation))
-      continue;
-    outlook.needs_confirmation = true;
-    command::confirm(*outlook.campaign.mutable_plan()->mutable_request(), "*");
-    outlook.trials.erase(outlook.trials.begin() + first, outlook.trials.end());
-    ESAAS_CO_CHECK(co_await try_targets(call, outlook, first, end));
+    if (outlook.campaign.plan().has_request() && std::ranges::any_of(trials, lacks_confirmation)) {
+      outlook.needs_confirmation = true;
+      command::confirm(*outlook.campaign.mutable_plan()->mutable_request(), "*");
+      ESAAS_CO_TRY(trials, co_await try_targets(call, outlook, first, end));
+    }
+    auto rows = rows_of(call, outlook, first, std::move(trials));
+    ESAAS_CO_CHECK(co_await outlook.previews->add(call, std::move(rows)));
   }
+  co_await outlook.previews->ask_clusters(call);
   co_return Result<void>{};
 }
 
@@ -237,6 +236,7 @@ asio::awaitable<Result<void>> try_all(const Call& call, Outlook& outlook) {
 asio::awaitable<Result<json::object>> preview_campaign(const Call& call, loop::Submission start,
                                                        std::vector<LeftOut> left_out) {
   const auto outlook = std::make_shared<Outlook>();
+  outlook->previews = std::make_shared<ManyPreviews>(call);
   outlook->left_out = std::move(left_out);
   outlook->now = call.foundation.now();
   const auto& asked = std::get<command::StartCampaign>(start.command);

@@ -16,10 +16,12 @@
 #include "core/base/json_reading.h"
 #include "core/base/proto_json.h"
 #include "core/commands/campaign_targets.h"
+#include "core/commands/checks.h"
 #include "core/state/campaigns.h"
 #include "store/views/campaign_sentences.h"
 #include "store/views/campaign_view.h"
 #include "store/views/undo.h"
+#include "store/views/user_names.h"
 
 namespace esaas::api {
 namespace {
@@ -37,6 +39,7 @@ json::object present(model::Campaign campaign, const state::Fleet& head) {
   object.erase("changed");
   json::object shown{
       {"campaign", std::move(object)}, {"work", store::work_in_words(campaign.plan())}, {"waiting", waiting}};
+  if (const auto name = store::current_user_name(head, campaign.requested_by())) shown["requested_by_name"] = *name;
   json::array& agents = shown["agents"].emplace_array();
   for (const state::Evacuation& one : head.evacuations()) {
     if (one.downtime().campaign() != campaign.id()) continue;
@@ -58,9 +61,12 @@ asio::awaitable<Result<model::Campaign>> read_campaign(const Call& call) {
     };
     found = co_await call.foundation.reads.run<model::Campaign>(call.exchange, std::move(read));
   }
-  if (found && !auth::may_see(call.caller, found->tenant()))
-    co_return fail(ErrorCode::kNotFound, "there is no campaign " + id);
-  co_return found;
+  const bool is_unknown =
+      found ? !auth::may_see(call.caller, found->tenant()) : found.error().code == ErrorCode::kNotFound;
+  if (!is_unknown || call.caller.tenant.empty()) co_return found;
+  // The same for another tenant's and for one that does not exist.
+  co_return fail(ErrorCode::kNotFound, "your tenant has no campaign " + id +
+                                           ": the platform's campaigns are in your clusters' calendar and audit");
 }
 
 Result<std::uint64_t> read_cursor(const Page& page) {
@@ -110,6 +116,15 @@ Result<void> refuse_empty_selection(const json::object& body, const std::string&
   return {};
 }
 
+/// In older installations 0 stands for the default.
+Result<void> refuse_empty_waves(const Call& call, const json::object& body) {
+  for (const std::string name : {"growth", "size_max", "per_tenant_max", "per_agent_max", "latency_percent_max"}) {
+    if (text_at(body, {"waves", name}) == "0" && call.foundation.front.head()->strict_input())
+      return command::refuse("waves." + name, "cannot be 0; leave it out for its default", "range");
+  }
+  return {};
+}
+
 /// Takes `confirm` and the reason from the body; the rest is the plan.
 Result<command::StartCampaign> read_start(const Call& call) {
   command::StartCampaign start;
@@ -121,7 +136,16 @@ Result<command::StartCampaign> read_start(const Call& call) {
   ESAAS_CHECK(refuse_empty_selection(body, "agents", {"agents", "attributes", "by", "manual_return"}));
   if (start.plan.has_undoes())
     return fail(ErrorCode::kInvalidArgument, "undoes: can only be set by the server", "undoes", "set_by_the_server");
+  ESAAS_CHECK(refuse_empty_waves(call, body));
   if (!start.plan.has_request()) return start;
+  // Released clients say "all" with all five parts empty.
+  model::Selector parts = start.plan.selector();
+  parts.clear_all();
+  const bool means_all = start.plan.selector().has_all() ? start.plan.selector().all()
+                                                         : object_at(body, {"selector"}).size() == 5 ||
+                                                               !call.foundation.front.head()->strict_input();
+  if (parts.ByteSizeLong() == 0 && !means_all)
+    return command::refuse("selector", "selects nothing; set all to true for every cluster", "selects_something");
   json::object request{{"request", body.at("request")}};
   ESAAS_CHECK(read_operation(request, call.caller, "request"));
   return start;
@@ -130,6 +154,8 @@ Result<command::StartCampaign> read_start(const Call& call) {
 Answer submit_start(Call& call, command::StartCampaign start, const ChangeOptions& options,
                     std::vector<LeftOut> left_out) {
   const model::Request::KindCase kind = start.plan.request().kind_case();
+  start.plan.clear_unconfirmed();
+  if (!start.confirm && call.foundation.front.head()->strict_input()) start.plan.set_unconfirmed(true);
   auto submission = make_submission(call, std::move(start), options);
   if (options.dry_run) {
     auto previewed = co_await preview_campaign(call, std::move(submission), std::move(left_out));
@@ -219,6 +245,7 @@ Answer undo_campaign(Call& call) {
   if (!campaign.plan().has_request())
     co_return fail(ErrorCode::kConflict, "only a campaign with a request for clusters can be undone", "",
                    "has_an_inverse");
+  ESAAS_CO_CHECK(refuse_empty_waves(call, body));
   const bool has_waves = body.contains("waves");
   if (has_waves) ESAAS_CO_CHECK(from_json(body.at("waves"), *start.plan.mutable_waves()));
   if (!has_waves) *start.plan.mutable_waves() = campaign.plan().waves();

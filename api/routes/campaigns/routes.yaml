@@ -112,6 +112,15 @@
       '200': {description: 'Items, and next_cursor when there are more', content: {application/json: {schema: {allOf: [{$ref: '#/components/schemas/page'}, {type: object, required: [items], properties: {items: {type: array, items: {$ref: '#/components/schemas/calendar'}}}}]}}}}
 /v1/clusters/{cluster}/windows:
   parameters: [Cluster]
+  x-resource: cluster_windows
+  get:
+    operationId: get_cluster_windows
+    summary: Get a cluster's own maintenance windows
+    x-roles: VOA
+    x-sync: true
+    parameters: [at]
+    responses:
+      '200': {description: Without items it has its tenant's, content: {application/json: {schema: {$ref: '#/components/schemas/model.Windows'}}}}
   put:
     operationId: set_cluster_windows
     summary: Set a cluster's maintenance windows; without items it has its tenant's
@@ -124,6 +133,7 @@
 /v1/tenants/{tenant}/windows:
   parameters:
     - {name: tenant, in: path, required: true, schema: {type: string}}
+  x-resource: windows
   get:
     operationId: get_tenant_windows
     summary: Get the maintenance windows of a tenant's clusters that have none of their own
@@ -162,6 +172,15 @@
 /v1/freezes/{freeze}:
   parameters:
     - {name: freeze, in: path, required: true, schema: {type: integer}}
+  x-resource: freeze
+  get:
+    operationId: get_freeze
+    summary: Get a freeze that has not expired
+    x-roles: VOA
+    x-sync: true
+    parameters: [at]
+    responses:
+      '200': {description: The freeze, content: {application/json: {schema: {$ref: '#/components/schemas/freeze'}}}}
   delete:
     operationId: lift_freeze
     summary: End a freeze before its time

@@ -4,11 +4,40 @@
 
 #include "api/routes/handlers.h"
 #include "api/routes/query.h"
+#include "core/model/capabilities.h"
+#include "core/model/companion_kind.h"
+#include "core/model/upgrade_path.h"
 
 namespace esaas::api {
 namespace {
 
 namespace json = boost::json;
+
+/// So that no client has to compare versions to know what it may offer.
+json::object abilities_of(const std::string& engine, const Foundation& foundation) {
+  json::array upgrades;
+  json::array kibanas;
+  for (const Offering& other : foundation.catalogue) {
+    if (other.product == "kibana") {
+      if (model::kibana_works_with(other.version, engine)) kibanas.emplace_back(other.version);
+    } else if (other.version != engine &&
+               model::upgrade_path(engine, other.version).kind != model::UpgradeKind::kRefused) {
+      upgrades.emplace_back(other.version);
+    }
+  }
+  json::array companions;
+  if (foundation.companions != nullptr) {
+    for (const model::CompanionKind& kind : foundation.companions->kinds) {
+      if (kind.works_with(engine)) companions.emplace_back(kind.name);
+    }
+  }
+  return {{"upgrades", std::move(upgrades)},
+          {"kibanas", std::move(kibanas)},
+          {"companions", std::move(companions)},
+          {"keystore", can::kReloadKeystore.contains(engine)},
+          {"pipelines", can::kPipelines.contains(engine)},
+          {"composable_templates", can::kComposableTemplates.contains(engine)}};
+}
 
 }  // namespace
 
@@ -22,6 +51,7 @@ Result<http::Response> get_catalogue(Call& call) {
                                  {"has_repositories", offering.has_repositories},
                                  {"has_security", offering.has_security},
                                  {"default_for", offering.default_for}});
+    if (offering.product != "kibana") items.back().as_object()["can"] = abilities_of(offering.version, call.foundation);
   }
   return http::json_response(json::object{{"items", std::move(items)}});
 }

@@ -1,18 +1,17 @@
 #include "api/routes/clusters/cluster_filter.h"
 
+#include <algorithm>
+
 #include "api/routes/present.h"
 
 namespace esaas::api {
 namespace {
 
 bool has_label(const state::Cluster& cluster, std::string_view wanted) {
-  const auto colon = wanted.find(':');
-  const auto key = wanted.substr(0, colon);
-  for (const auto& label : cluster.labels()) {
-    if (label.key() != key) continue;
-    return colon == std::string_view::npos || label.value() == wanted.substr(colon + 1);
-  }
-  return false;
+  // A key may itself contain a colon.
+  return std::ranges::any_of(cluster.labels(), [&](const model::Label& label) {
+    return wanted == label.key() || (wanted.starts_with(label.key()) && wanted == label.key() + ":" + label.value());
+  });
 }
 
 }  // namespace

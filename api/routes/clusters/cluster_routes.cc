@@ -5,6 +5,7 @@
 
 #include "api/routes/body.h"
 #include "api/routes/clusters/cluster_filter.h"
+#include "api/routes/fleet/situation.h"
 #include "api/routes/handlers.h"
 #include "api/routes/page.h"
 #include "api/routes/past_call.h"
@@ -12,6 +13,7 @@
 #include "api/routes/query.h"
 #include "api/routes/submit.h"
 #include "core/base/proto_json.h"
+#include "core/definition/defaults.h"
 #include "core/definition/outcome.h"
 #include "core/state/transfers.h"
 #include "reconcilers/runtime/monitor/monitor.h"
@@ -114,8 +116,11 @@ Result<http::Response> list_clusters(Call& call) {
   };
   const auto view =
       call.foundation.front.clusters_in({filter.tenant_or(call.caller.tenant), page.cursor, page.limit + 1, is_wanted});
+  const auto planned = call.foundation.planned->of(call.foundation.front.head());
   for (const auto& cluster : view.clusters) {
-    if (!builder.add(cluster->name(), present_summary(*cluster))) break;
+    auto line = present_summary(*cluster);
+    add_marks(*planned, *cluster, call.foundation.now(), line);
+    if (!builder.add(cluster->name(), std::move(line))) break;
   }
   auto object = builder.finish();
   object["seq"] = view.seq;
@@ -128,6 +133,7 @@ Answer create_cluster(Call& call) {
   command::SubmitOperation operation;
   ESAAS_CO_TRY(operation.reason, take_reason(call.request(), object));
   auto& create = *operation.request.mutable_create();
+  definition::add_defaults(object, model::ClusterSpec::default_instance());
   ESAAS_CO_CHECK(from_json(object, create));
   if (create.tenant().empty()) create.set_tenant(call.caller.tenant);
   operation.cluster = create.name();

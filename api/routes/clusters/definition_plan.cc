@@ -8,10 +8,12 @@
 #include "core/base/json_reading.h"
 #include "core/base/proto_json.h"
 #include "core/commands/checks.h"
+#include "core/commands/validate.h"
+#include "core/definition/changes.h"
+#include "core/definition/defaults.h"
 #include "core/definition/definition.h"
 #include "core/definition/forms.h"
 #include "core/definition/merging.h"
-#include "core/model/content.h"
 #include "reconcilers/companions/haproxy/runtime.h"
 #include "reconcilers/runtime/tls/bcrypt.h"
 
@@ -21,8 +23,13 @@ namespace {
 namespace json = boost::json;
 using Form = DefinitionRequest::Form;
 
+const state::Tenant& tenant_of(const DefinitionRequest& request) {
+  return request.tenant ? *request.tenant : state::Tenant::default_instance();
+}
+
 Result<json::object> wanted_of(const DefinitionRequest& request, const json::object& now) {
-  if (request.form == Form::kMergePatch) return definition::listed(definition::with_patch(now, request.body));
+  if (request.form == Form::kMergePatch)
+    return definition::listed(definition::with_patch(now, tenant_of(request), request.body));
   ESAAS_TRY(const json::object sent, definition::listed(request.body));
   if (request.form == Form::kFile) return definition::with_file(now, sent);
   json::object whole;
@@ -60,12 +67,13 @@ void drop_known_passwords(json::object& listed, const model::Definition& now, co
                        });
 }
 
-/// In the message, 0 is the same as no count, which stays.
+/// Only a warm or cold tier can be emptied.
 Result<void> refuse_no_nodes(const json::object& listed, const model::Definition& now) {
   const json::array& groups = array_at(listed, {"spec", "node_groups"});
   for (std::size_t at = 0; at < groups.size(); ++at) {
     const model::NodeGroup* present = state::find_group(now.spec(), string_at(groups[at], {"name"}));
     if (present == nullptr || present->count() == 0 || number_at(groups[at], {"count"}, -1) != 0) continue;
+    if (command::validate_count(present, 0)) continue;
     return command::refuse("spec.node_groups[" + std::to_string(at) + "].count",
                            "must be at least 1: suspend the cluster to stop its nodes", "range");
   }
@@ -109,7 +117,6 @@ Result<model::Definition> read_definition(const DefinitionRequest& request, json
     ESAAS_CHECK(within("proxies", keep_passwords(proxies->get_object(), request.name, cluster.spec().access(),
                                                  request.secrets, kept == nullptr, kept == nullptr ? none : *kept)));
   }
-  if (json::value* content = listed.if_contains("content")) model::bodies_to_text(*content);
   const json::array users = array_at(listed, {"users"});
   if (!users.empty()) listed.erase("users");
   model::Definition wanted;
@@ -122,6 +129,15 @@ Result<model::Definition> read_definition(const DefinitionRequest& request, json
   return wanted;
 }
 
+/// The steps know only the cluster's own policies, but without those its tenant's apply.
+void tell_policies_in_force(const model::Policies& before, const model::Policies& after,
+                            std::vector<definition::Step>& steps) {
+  const auto step = std::ranges::find(steps, "spec.policies", &definition::Step::path);
+  if (step == steps.end()) return;
+  const std::string changes = definition::changes_between(esaas::to_json(before), esaas::to_json(after));
+  step->what = step->what.substr(0, step->what.find(':')) + (changes.empty() ? "" : ": " + changes);
+}
+
 bool has_password(const json::array& users) {
   return std::ranges::any_of(users, [](const json::value& user) { return !json_at(user, {"password"}).is_null(); });
 }
@@ -132,7 +148,11 @@ Result<DefinitionPlan> plan_definition(const DefinitionRequest& request, store::
   const model::Definition now = request.cluster ? definition::definition_of(*request.cluster) : model::Definition();
   DefinitionPlan plan;
   ESAAS_TRY(plan.listed, wanted_of(request, request.cluster ? definition::shown(now) : json::object()));
-  drop_known_passwords(plan.listed, now, request.secrets);
+  model::ClusterSpec in_force = now.spec();
+  if (!in_force.has_policies()) *in_force.mutable_policies() = tenant_of(request).policies();
+  definition::add_defaults(plan.listed, in_force);
+  // A patch that names a password sets it, which also puts back one that was changed in the engine.
+  if (kept != nullptr && request.form != Form::kMergePatch) drop_known_passwords(plan.listed, now, request.secrets);
   plan.has_passwords = has_password(array_at(plan.listed, {"users"})) ||
                        has_password(array_at(plan.listed, {"proxies", "access", "users"}));
   const auto compare = [&]() -> Result<void> {
@@ -141,6 +161,11 @@ Result<DefinitionPlan> plan_definition(const DefinitionRequest& request, store::
     if (request.form == Form::kFile || (request.form == Form::kWhole && !request.has_etag))
       plan.notes = definition::keep_autoscaled_counts(now, wanted);
     ESAAS_TRY(plan.steps, definition::steps_to(request.cluster.get(), wanted, request.companions));
+    if (now.spec().has_policies() != wanted.spec().has_policies()) {
+      const model::Policies& after =
+          wanted.spec().has_policies() ? wanted.spec().policies() : tenant_of(request).policies();
+      tell_policies_in_force(in_force.policies(), after, plan.steps);
+    }
     return {};
   };
   Result<void> compared = compare();

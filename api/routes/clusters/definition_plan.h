@@ -24,6 +24,7 @@ struct DefinitionRequest {
   bool has_etag = false;  ///< the caller has seen the present definition
   boost::json::object body = {};
   std::shared_ptr<const state::Cluster> cluster = {};  ///< as it is to be; null: there is none
+  std::shared_ptr<const state::Tenant> tenant = {};    ///< the cluster's; may be null
   const model::CompanionCatalogue* companions = nullptr;
   store::SecretStore* secrets = nullptr;
 };
@@ -35,7 +36,8 @@ struct DefinitionPlan {
   bool has_passwords = false;
 };
 
-/// With `kept`, passwords are stored and added to it, also before an error. Without, the plan is only for a dry run.
+/// With `kept`, passwords are stored and added to it, also before an error. Without, the plan is only for a dry run,
+/// and takes each password as new: otherwise it would tell whether a guess is right.
 Result<DefinitionPlan> plan_definition(const DefinitionRequest& request, store::SecretReferences* kept);
 
 }  // namespace esaas::api

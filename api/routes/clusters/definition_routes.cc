@@ -6,18 +6,18 @@
 
 #include "api/routes/body.h"
 #include "api/routes/clusters/cluster_routes.h"
+#include "api/routes/clusters/definition_answer.h"
 #include "api/routes/clusters/definition_plan.h"
 #include "api/routes/handlers.h"
 #include "api/routes/kept_secrets.h"
 #include "api/routes/query.h"
 #include "api/routes/submit.h"
-#include "core/base/proto_json.h"
+#include "core/base/text.h"
 #include "core/commands/campaign_targets.h"
+#include "core/commands/checks.h"
 #include "core/definition/definition.h"
 #include "core/definition/forms.h"
-#include "core/definition/outcome.h"
 #include "core/events/event.pb.h"
-#include "store/log/event_log.h"
 
 namespace esaas::api {
 namespace {
@@ -37,11 +37,42 @@ struct Asked {
 
 std::string etag_of(const state::Cluster& cluster) { return std::to_string(definition::tag_of(cluster)); }
 
+/// The weak comparison of RFC 9110, 13.1.2.
+bool is_named_by_if_none_match(const Call& call, const state::Cluster& cluster) {
+  const std::string etag = '"' + etag_of(cluster) + '"';
+  return std::ranges::any_of(split(call.request().if_none_match, ','), [&](std::string_view one) {
+    one = trimmed(one);
+    return one == "*" || one == etag || one == "W/" + etag;
+  });
+}
+
+/// If-Match may also have the cluster's revision, as on the routes of operations. The controller then checks that the
+/// definition is still the one that was read here.
+Result<void> check_preconditions(const Call& call, const Asked& asked) {
+  const state::Cluster* cluster = asked.request.cluster.get();
+  if (cluster == nullptr && call.request().if_match == "*")
+    return fail(ErrorCode::kConflict, "there is no cluster " + asked.request.name, "If-Match", "revision_matches");
+  if (cluster != nullptr && is_named_by_if_none_match(call, *cluster))
+    return fail(ErrorCode::kConflict, "cluster " + cluster->name() + " exists", "If-None-Match", "revision_matches");
+  const auto present = find_cluster(call, asked.request.name);
+  if (present && asked.options.if_match == (*present)->revision()) return {};
+  return definition::check_tag(cluster, asked.options.if_match);
+}
+
+/// Any other step would take effect.
+bool can_be_rehearsed(const definition::Step& step) {
+  const auto* operation = std::get_if<command::SubmitOperation>(&step.command);
+  if (operation == nullptr) return false;
+  const model::Request& request = operation->request;
+  return request.has_configure() || request.has_install_plugin() || request.has_upgrade() || request.has_move();
+}
+
 Result<Asked> read_asked(const Call& call) {
   Query query(call.target);
   Asked asked;
   asked.options.dry_run = query.flag("dry_run");
-  if (!query.optional_choice("rehearse", "never").empty()) asked.options.rehearsal = model::REHEARSAL_NONE;
+  const std::string rehearse = query.optional_choice("rehearse", "only|never");
+  if (!rehearse.empty()) asked.options.rehearsal = rehearse == "only" ? model::REHEARSAL_ONLY : model::REHEARSAL_NONE;
   asked.confirm = query.text("confirm");
   if (call.request().verb == http::Verb::kPatch) {
     const bool is_file = query.optional_choice("form", "keyed|file") == "file";
@@ -79,75 +110,12 @@ command::DefineCluster command_of(const Call& call, const Asked& asked, const De
   return define;
 }
 
-json::object present(const command::DefineCluster::Step& step, const std::string& what) {
-  json::object object{{"what", what}};
-  if (const auto* operation = std::get_if<command::SubmitOperation>(&step))
-    object["request"] = esaas::to_json(operation->request);
-  if (const auto* set = std::get_if<command::SetWindows>(&step)) object["windows"] = esaas::to_json(set->windows);
-  if (const auto* set = std::get_if<command::SetAutoscaling>(&step)) {
-    json::object& scaling = (object["autoscaling"] = json::object{{"group", set->group}}).get_object();
-    if (set->policy) scaling["policy"] = esaas::to_json(*set->policy);
-  }
-  return object;
-}
-
-json::object present(const Asked& asked, const command::DefineCluster& define, const DefinitionPlan& plan) {
-  const auto open =
-      asked.request.cluster ? definition::open_operations_of(*asked.request.cluster) : std::vector<std::string>();
-  json::array steps;
-  for (std::size_t at = 0; at < plan.steps.size(); ++at)
-    steps.push_back(present(define.steps[at], plan.steps[at].what));
-  return {{"cluster", define.cluster},
-          {"steps", std::move(steps)},
-          {"notes", json::array(plan.notes.begin(), plan.notes.end())},
-          {"operations", json::array()},
-          {"earlier_operations", json::array(open.begin(), open.end())}};
-}
-
-/// Each request sets the revision, so all are between the first event and that.
-Result<json::array> operations_of(const store::EventLog& log, const loop::Accepted& accepted) {
-  json::array ids;
-  ESAAS_TRY(const auto cursor, log.read(accepted.seq));
-  for (std::uint64_t seq = accepted.seq; seq <= accepted.revision; ++seq) {
-    ESAAS_TRY(const event::Event* event, cursor->next());
-    if (event != nullptr && event->has_operation_requested()) ids.emplace_back(event->operation_requested().id());
-  }
-  return ids;
-}
-
 Answer answer_defined(const Call& call, json::object answer, loop::Accepted accepted) {
-  std::function<Result<json::array>()> read = [&log = call.foundation.log, accepted] {
-    return operations_of(log, accepted);
-  };
-  auto ids = co_await call.foundation.reads.run<json::array>(call.exchange, std::move(read));
-  if (!ids) {
-    co_return fail(ErrorCode::kDeadlineExceeded, "the change was made, but its operations could not be listed", "",
-                   "answer_timeout");
-  }
-  answer["operations"] = std::move(*ids);
+  ESAAS_CO_TRY(json::array ids, co_await list_operations_of(call, accepted));
+  answer["operations"] = std::move(ids);
   answer["revision"] = accepted.revision;
   if (accepted.replayed) answer["replayed"] = true;
   co_return answer_accepted(std::move(answer), accepted);
-}
-
-/// Each operation as if it were the only one. One that needs an earlier step has no preview.
-Answer answer_dry_run(const Call& call, const Asked& asked, command::DefineCluster define, json::object answer) {
-  answer["dry_run"] = true;
-  if (asked.request.cluster != nullptr) answer["etag"] = etag_of(*asked.request.cluster);
-  for (std::size_t at = 0; at < define.steps.size(); ++at) {
-    auto* operation = std::get_if<command::SubmitOperation>(&define.steps[at]);
-    if (operation == nullptr || (asked.request.cluster == nullptr && at > 0)) continue;
-    auto alone = make_submission(call, std::move(*operation), asked.options);
-    auto previewed = co_await preview_operation(call, std::move(alone));
-    if (previewed) {
-      answer["steps"].at(at).as_object()["preview"] = std::move(*previewed);
-    } else if (previewed.error().code >= ErrorCode::kResourceExhausted && previewed.error().rule != "tenant_quota") {
-      co_return std::unexpected(std::move(previewed).error());
-    } else {
-      answer["notes"].as_array().emplace_back("The consequences of a step that needs an earlier one are not shown.");
-    }
-  }
-  co_return http::json_response(answer);
 }
 
 asio::awaitable<Result<DefinitionPlan>> plan_on_pool(const Call& call, const Asked& asked,
@@ -167,19 +135,30 @@ std::unexpected<Error> as_sent(Error error, const Asked& asked, const Definition
 Answer define_once(const Call& call, const Asked& asked, std::shared_ptr<store::SecretReferences> kept) {
   ESAAS_CO_TRY(DefinitionPlan plan, co_await plan_on_pool(call, asked, nullptr));
   command::DefineCluster define = command_of(call, asked, plan);
-  // No password is stored for a request that is refused anyway.
+  if (asked.options.rehearsal == model::REHEARSAL_ONLY && !std::ranges::all_of(plan.steps, can_be_rehearsed))
+    co_return command::refuse("rehearse", "only settings, new plugins, a version or a platform can be rehearsed",
+                              "rehearsable");
+  Result<loop::Preview> checked;
+  // Passwords are neither stored nor compared for a request that is refused anyway.
   if (!plan.steps.empty() && (asked.options.dry_run || plan.has_passwords)) {
     auto trial = make_submission(call, define, asked.options);
-    auto checked = co_await ask_for_preview(call, std::move(trial));
+    checked = co_await ask_for_preview(call, std::move(trial));
     if (!checked) co_return as_sent(std::move(checked).error(), asked, plan);
   }
-  json::object answer = present(asked, define, plan);
-  if (asked.options.dry_run) co_return co_await answer_dry_run(call, asked, std::move(define), std::move(answer));
-  if (plan.steps.empty()) co_return http::json_response(answer);
-  if (plan.has_passwords) {
+  if (plan.has_passwords && !asked.options.dry_run) {
     ESAAS_CO_TRY(plan, co_await plan_on_pool(call, asked, std::move(kept)));
     define = command_of(call, asked, plan);
-    answer = present(asked, define, plan);
+  } else if (plan.has_passwords && asked.request.cluster &&
+             asked.request.form != DefinitionRequest::Form::kMergePatch) {
+    plan.notes.emplace_back("A preview takes each password as new. One that its user has already changes nothing.");
+  }
+  json::object answer = present_steps(asked.request.cluster.get(), define, plan);
+  if (asked.options.dry_run)
+    co_return co_await answer_with_previews(call, std::move(define), *checked, std::move(answer));
+  if (plan.steps.empty()) {
+    ESAAS_CO_TRY(const auto cluster, find_cluster(call, define.cluster));
+    for (const char* member : {"seq", "revision"}) answer[member] = cluster->revision();
+    co_return http::json_response(answer);
   }
   auto submission = make_submission(call, std::move(define), asked.options);
   auto accepted = co_await submit(call, std::move(submission));
@@ -195,7 +174,7 @@ asio::awaitable<std::optional<Result<http::Response>>> answer_if_repeated(const 
   auto accepted = co_await submit(call, std::move(submission));
   if (!accepted && accepted.error().rule == "changes_something") co_return std::nullopt;
   if (!accepted) co_return Result<http::Response>(std::unexpected(std::move(accepted).error()));
-  json::object answer = present(asked, nothing, DefinitionPlan());
+  json::object answer = present_steps(nullptr, nothing, DefinitionPlan());
   co_return co_await answer_defined(call, std::move(answer), std::move(*accepted));
 }
 
@@ -208,6 +187,11 @@ Result<http::Response> get_definition(Call& call) {
   ESAAS_TRY(const auto cluster, find_cluster_to_be(call, call.parameters[0]));
   json::object listed = definition::shown(definition::definition_of(*cluster));
   auto response = http::json_response((is_file ? definition::as_file : definition::keyed)(std::move(listed)));
+  if (is_named_by_if_none_match(call, *cluster)) {
+    response.status = 304;
+    response.body.clear();
+    response.content_type = {};
+  }
   response.headers.emplace_back("ETag", '"' + etag_of(*cluster) + '"');
   return response;
 }
@@ -222,11 +206,15 @@ Answer define_cluster(Call& call) {
     if (!found && (!may_create || found.error().code != ErrorCode::kNotFound))
       co_return std::unexpected(std::move(found).error());
     asked.request.cluster = found.value_or(nullptr);
-    ESAAS_CO_CHECK(definition::check_tag(asked.request.cluster.get(), asked.options.if_match));
+    if (found) asked.request.tenant = call.foundation.front.tenant((*found)->tenant());
+    ESAAS_CO_CHECK(check_preconditions(call, asked));
     const auto kept = std::make_shared<store::SecretReferences>();
     auto answer = co_await define_once(call, asked, kept);
     if (came_to_nothing(answer)) co_await forget(call, kept);
-    if (answer || answer.error().rule != "revision_matches") co_return answer;
+    if (answer) co_return answer;
+    const bool was_created_meanwhile =
+        !found && find_cluster(call, call.parameters[0]) && answer.error().rule == "unique";
+    if (answer.error().rule != "revision_matches" && !was_created_meanwhile) co_return answer;
   }
   co_return fail(ErrorCode::kUnavailable, "the cluster keeps changing: try again", "", "writers_max");
 }

@@ -8,12 +8,13 @@
 
 #include "api/routes/body.h"
 #include "api/routes/clusters/cluster_routes.h"
-#include "api/routes/clusters/restore_outlook.h"
+#include "api/routes/clusters/look.h"
 #include "api/routes/handlers.h"
 #include "api/routes/submit.h"
 #include "core/base/proto_json.h"
 #include "core/commands/drills.h"
 #include "core/state/fleet_state.h"
+#include "reconcilers/fleet/preview/outlook.h"
 
 namespace esaas::api {
 namespace {
@@ -50,6 +51,7 @@ Result<Requests> read_requests(const Call& call, const state::Cluster& original,
 Result<http::Response> with_later_steps(const http::Response& preview, const model::RestoreSnapshot& wanted,
                                         bool is_checked) {
   ESAAS_TRY(json::value body, parse_json(preview.body));
+  body.at("impact").as_object()["unknown"] = json::array(1, "seconds");
   json::array& sentences = body.at("consequences").as_array();
   sentences.emplace_back("Then repository " + wanted.repository() + " is registered there as read-only, and snapshot " +
                          wanted.snapshot() + " is restored. If that fails, the cluster stays until it is deleted.");
@@ -85,7 +87,10 @@ Answer restore_into(Call& call) {
       !tried && (tried.error().code == ErrorCode::kInvalidArgument || tried.error().field == "If-Match"))
     co_return std::unexpected(tried.error());
   // No cluster is created for a name with a typing error. An original that does not answer may be why it is needed.
-  const auto outlook = co_await look_at_restore(call, original->name(), requests.restore.restore_snapshot());
+  reconcile::Questions questions;
+  questions.snapshots.emplace_back(call.parameters[1], call.parameters[2]);
+  const auto seen = co_await look_at(call, original->name(), std::move(questions));
+  const auto outlook = reconcile::outlook_of(requests.restore.restore_snapshot(), seen ? &*seen : nullptr);
   if (outlook && !outlook->lacks.empty()) co_return fail(ErrorCode::kNotFound, outlook->lacks);
   operation.cluster = requests.create.create().name();
   auto answer = co_await submit_step(call, options, "create", operation, requests.create);

@@ -37,7 +37,9 @@
       '200': {$ref: '#/components/responses/preview'}
       '202': {$ref: '#/components/responses/accepted'}
 /v1/clusters/{cluster}/definition:
-  parameters: [Cluster]
+  parameters:
+    - Cluster
+    - {name: If-None-Match, in: header, description: 'An ETag, or * for any: if the definition has it, a GET is 304 and a change is 412', schema: {type: string}}
   get:
     operationId: get_definition
     summary: Get all that is declared of a cluster, as it will be when its open operations have succeeded
@@ -49,12 +51,13 @@
         description: The definition, with an ETag of its own
         headers: {ETag: {schema: {type: string}}}
         content: {application/json: {schema: {$ref: '#/components/schemas/definition'}}}
+      '304': {description: The definition has the ETag in If-None-Match}
   put:
     operationId: replace_definition
     summary: Create a cluster, or replace its definition; all operations that this takes are accepted, or none
     x-roles: OA
     x-handler: define_cluster
-    parameters: [dry_run, never_rehearse, confirm, IdempotencyKey, IfMatch, Reason]
+    parameters: [dry_run, rehearse, confirm, IdempotencyKey, IfMatch, Reason]
     requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/definition'}}}}
     responses:
       '200': {$ref: '#/components/responses/definition_steps'}
@@ -64,7 +67,7 @@
     summary: Change parts of a cluster's definition with a JSON Merge Patch, or with a file of `esaas apply`
     x-roles: OA
     x-handler: define_cluster
-    parameters: [definition_form, dry_run, never_rehearse, confirm, IdempotencyKey, IfMatch, Reason]
+    parameters: [definition_form, dry_run, rehearse, confirm, IdempotencyKey, IfMatch, Reason]
     requestBody:
       required: true
       content:
@@ -657,6 +660,7 @@
     operationId: why_cluster
     summary: "Explain the current state: requested changes, progress, blocking rules and next steps"
     x-roles: VOA
+    x-standby: leader
     parameters: [format, at]
     responses:
       '200': {$ref: '#/components/responses/why'}
@@ -668,6 +672,7 @@
     operationId: why_node
     summary: "Explain the current state: requested changes, progress, blocking rules and next steps"
     x-roles: VOA
+    x-standby: leader
     parameters: [format, at]
     responses:
       '200': {$ref: '#/components/responses/why'}
@@ -722,6 +727,7 @@
     operationId: why_operation
     summary: "Explain the current state: requested changes, progress, blocking rules and next steps"
     x-roles: VOA
+    x-standby: leader
     parameters: [format, at]
     responses:
       '200': {$ref: '#/components/responses/why'}
@@ -737,6 +743,7 @@
 /v1/tenants/{tenant}/retention:
   parameters:
     - {name: tenant, in: path, required: true, schema: {type: string}}
+  x-resource: retention
   get:
     operationId: get_retention
     summary: Get how long a tenant's deleted clusters are kept

@@ -6,6 +6,7 @@
 #include <optional>
 
 #include "api/routes/clusters/cluster_routes.h"
+#include "api/routes/fleet/situation.h"
 #include "api/routes/handlers.h"
 #include "api/routes/monitoring/alert_text.h"
 #include "api/routes/query.h"
@@ -13,11 +14,9 @@
 #include "core/base/proto_json.h"
 #include "core/commands/overridable.h"
 #include "core/events/visit.h"
-#include "core/model/rule_names.h"
 #include "core/state/fleet_state.h"
 #include "core/state/monitoring.h"
-#include "reconcilers/fleet/preview/explain.h"
-#include "reconcilers/fleet/reports/attention.h"
+#include "reconcilers/fleet/reports/explain.h"
 #include "reconcilers/nodes/placement/waiting.h"
 #include "store/views/index_walk.h"
 #include "store/views/operation_view.h"
@@ -28,7 +27,7 @@ namespace esaas::api {
 namespace {
 
 namespace json = boost::json;
-using Explain = std::function<reconcile::Explanation(const reconcile::WhyInput&)>;
+using Explain = std::function<reports::Explanation(const reports::WhyInput&)>;
 
 constexpr std::size_t kLatelyMax = 5;
 constexpr std::size_t kLatelyScanned = 2000;
@@ -49,8 +48,7 @@ struct Subject {
 };
 
 struct Answered {
-  std::shared_ptr<const state::Cluster> cluster;  ///< that `why` points into
-  reconcile::Explanation why;
+  reports::Explanation why;
   std::vector<std::pair<std::string_view, std::size_t>> left_out;  ///< of which list, and how many
   std::vector<Lately> lately;
   json::array alerts = {};
@@ -95,6 +93,7 @@ void shorten(Answered& answered) {
     answered.left_out.emplace_back(name, list.size() - kListedMax);
     list.erase(list.begin() + kListedMax, list.end());
   };
+  shorten_one("conditions", answered.why.conditions);
   shorten_one("failed", answered.why.failed);
   shorten_one("wanted", answered.why.wanted);
   shorten_one("doing", answered.why.doing);
@@ -103,10 +102,10 @@ void shorten(Answered& answered) {
 }
 
 /// Nothing: it waits for no offer.
-std::optional<std::size_t> waits_longer(const loop::Picture& fleet, const state::Cluster& cluster) {
+std::optional<std::size_t> waits_longer(const loop::Front& front, const state::Cluster& cluster) {
   const auto since = reconcile::waits_since_us(cluster);
   if (!since) return std::nullopt;
-  return std::ranges::count_if(fleet.clusters, [&](const auto& other) {
+  return std::ranges::count_if(front.fleet().clusters, [&](const auto& other) {
     const auto others = reconcile::waits_since_us(*other);
     return others && *others < *since;
   });
@@ -114,38 +113,25 @@ std::optional<std::size_t> waits_longer(const loop::Picture& fleet, const state:
 
 void add_monitoring(const state::Cluster& cluster, Time now, Answered& answered) {
   const state::Monitoring& monitoring = cluster.monitoring();
-  for (const model::Alert& alert : monitoring.alerts()) {
-    answered.alerts.push_back(present_alert(alert, monitoring, cluster.name(), now));
-    const model::Silence* silence = state::find_silence(monitoring, alert.name(), now);
-    answered.alert_lines.push_back(alert_sentence(alert) + " (event " + std::to_string(alert.seq()) +
-                                   (silence == nullptr ? "" : "; silenced: " + silence->reason()) + ")");
+  for (const reports::Condition& one : answered.why.conditions) {
+    if (const auto* alert = one.source_as<model::Alert>()) {
+      answered.alerts.push_back(present_alert(*alert, monitoring, cluster.name(), now));
+      const model::Silence* silence = state::find_silence(monitoring, alert->name(), now);
+      answered.alert_lines.push_back(one.message() + " (event " + std::to_string(alert->seq()) +
+                                     (silence == nullptr ? "" : "; silenced: " + silence->reason()) + ")");
+    } else if (const auto* scaler = one.source_as<state::Scaler>()) {
+      event::Event decided;
+      *decided.mutable_scaling_decided() = scaler->decision();
+      answered.scaling.push_back(store::sentence(decided));
+    }
   }
-  for (const state::Scaler& scaler : monitoring.scalers()) {
-    if (!state::has_open_advice(cluster, scaler) && scaler.decision().outcome() != model::SCALING_OUTCOME_HELD)
-      continue;
-    event::Event decided;
-    *decided.mutable_scaling_decided() = scaler.decision();
-    answered.scaling.push_back(store::sentence(decided));
-  }
-  const reconcile::Explanation& why = answered.why;
-  const model::Alert* urgent = reports::most_urgent_alert(monitoring, now);
-  if (urgent != nullptr && why.failed.empty() && why.held.empty() && cluster.active_operation().empty())
-    answered.why.answer = alert_sentence(*urgent);
 }
 
-Result<Answered> answer(const store::EventLog& log, const Subject& subject, const loop::Picture& fleet,
-                        const Explain& explain, Time now) {
-  const state::Cluster gone;
-  reconcile::WhyInput input{.cluster = subject.cluster ? *subject.cluster : gone,
-                            .open = {},
-                            .latest = nullptr,
-                            .reasons = {},
-                            .now = now,
-                            .head = fleet.head.get(),
-                            .waits_longer = subject.cluster ? waits_longer(fleet, *subject.cluster) : std::nullopt};
-  for (const auto& operation : fleet.operations) {
-    if (operation->cluster() != input.cluster.name()) continue;
-    input.open.push_back(operation.get());
+Result<Answered> answer(const store::EventLog& log, const loop::Front& front, const Subject& subject,
+                        const reports::Situation& situation, const Explain& explain) {
+  reports::WhyInput input{situation};
+  input.waits_longer = waits_longer(front, input.cluster);
+  for (const auto& operation : input.open()) {
     ESAAS_TRY(input.reasons[operation->id()], reason_of(log, *operation));
   }
   store::FinishedPage page;
@@ -157,13 +143,11 @@ Result<Answered> answer(const store::EventLog& log, const Subject& subject, cons
       ESAAS_TRY(input.reasons[input.latest->id()], reason_of(log, *input.latest));
     }
   }
-  Answered answered{.cluster = subject.cluster, .why = {}, .left_out = {}, .lately = {}};
-  answered.why = explain(input);
+  Answered answered{.why = explain(input), .left_out = {}, .lately = {}};
+  add_monitoring(input.cluster, situation.now, answered);
   shorten(answered);
-  if (subject.index.kind == store::IndexKind::kCluster && subject.node.empty())
-    add_monitoring(input.cluster, now, answered);
-  store::UserNames names(log, fleet.head);
-  for (reconcile::Wanted& wanted : answered.why.wanted) {
+  store::UserNames names(log, situation.fleet.head);
+  for (reports::Wanted& wanted : answered.why.wanted) {
     ESAAS_TRY(const std::string* name, names.of(wanted.by));
     wanted.by_name = *name;
   }
@@ -171,7 +155,7 @@ Result<Answered> answer(const store::EventLog& log, const Subject& subject, cons
   return answered;
 }
 
-void put(json::object& object, const char* name, const std::string& text) {
+void put(json::object& object, const char* name, std::string_view text) {
   if (!text.empty()) object[name] = text;
 }
 
@@ -180,14 +164,16 @@ void put_moment(json::object& object, const char* name, std::int64_t at_us) {
 }
 
 json::object answer_json(const Answered& answered) {
-  const reconcile::Explanation& why = answered.why;
+  const reports::Explanation& why = answered.why;
   json::object object{{"subject", why.subject}, {"answer", why.answer}};
+  auto& conditions = object["conditions"].emplace_array();
+  for (const auto& one : why.conditions) conditions.push_back(present(one));
   auto& failed = object["failed"].emplace_array();
   for (const auto& one : why.failed) {
-    json::object item{{"text", one.text}};
+    const auto& lines = one.source_as<state::Failure>()->lines();
+    json::object item{{"text", one.message()}, {"lines", json::array(lines.begin(), lines.end())}};
     put(item, "node", one.node);
-    item["lines"] = json::array(one.lines.begin(), one.lines.end());
-    put_moment(item, "at", one.at_us);
+    put_moment(item, "at", one.since_us);
     failed.push_back(std::move(item));
   }
   auto& wanted = object["wanted"].emplace_array();
@@ -203,12 +189,13 @@ json::object answer_json(const Answered& answered) {
   object["doing"] = json::array(why.doing.begin(), why.doing.end());
   auto& held = object["held"].emplace_array();
   for (const auto& one : why.held) {
-    json::object item = esaas::to_json(*one.hold);
-    item["blocked_by"] = model::block_name(one.hold->rule());
-    put(item, "rule_is_there_because", std::string(one.meaning));
+    const state::Hold& hold = *one.source_as<state::Hold>();
+    json::object item = esaas::to_json(hold);
+    item["blocked_by"] = one.rule;
+    put(item, "rule_is_there_because", reports::meaning_of_rule(hold.rule()));
     put(item, "operation", one.operation);
-    put(item, "what_can_be_done", one.remedy);
-    item["can_be_overridden"] = command::why_never_overridden(one.hold->rule()).empty();
+    put(item, "what_can_be_done", one.remedy_text());
+    item["can_be_overridden"] = command::why_never_overridden(hold.rule()).empty();
     held.push_back(std::move(item));
   }
   auto& next = object["next"].emplace_array();
@@ -230,7 +217,7 @@ json::object answer_json(const Answered& answered) {
 }
 
 std::string answer_text(const Answered& answered) {
-  std::string text = reconcile::to_text(answered.why);
+  std::string text = reports::to_text(answered.why);
   if (!answered.alert_lines.empty()) text += "alerts\n";
   for (const std::string& line : answered.alert_lines) text += "  " + line + "\n";
   if (!answered.scaling.empty()) text += "autoscaling\n";
@@ -250,12 +237,12 @@ Answer respond(Call& call, Subject subject, Explain explain) {
   Query query(call.target);
   const auto format = query.choice("format", "json|text");
   ESAAS_CO_CHECK(query.done());
-  // Other clusters matter only to one that queues with them for offers.
-  const bool queues = subject.cluster && reconcile::waits_since_us(*subject.cluster);
-  loop::Picture picture = queues ? call.foundation.front.picture() : call.foundation.front.picture_of_operations();
-  std::function<Result<Answered>()> read =
-      [&log = call.foundation.log, subject = std::move(subject), fleet = std::move(picture),
-       explain = std::move(explain), now = call.foundation.now()] { return answer(log, subject, fleet, explain, now); };
+  const auto situation =
+      situation_of(call, subject.cluster ? subject.cluster : std::make_shared<const state::Cluster>());
+  std::function<Result<Answered>()> read = [&log = call.foundation.log, &front = call.foundation.front, situation,
+                                            subject = std::move(subject), explain = std::move(explain)] {
+    return answer(log, front, subject, *situation, explain);
+  };
   ESAAS_CO_TRY(const auto answered, co_await call.foundation.reads.run<Answered>(call.exchange, std::move(read)));
   if (format == "json") co_return http::json_response(answer_json(answered));
   http::Response response;
@@ -278,7 +265,7 @@ Answer why_cluster(Call& call) {
   ESAAS_CO_TRY(auto cluster, find_cluster(call, call.parameters[0]));
   Subject subject{
       .cluster = cluster, .index = {.kind = store::IndexKind::kCluster, .value = cluster->name()}, .node = {}};
-  Explain explain = [](const reconcile::WhyInput& input) { return reconcile::explain_cluster(input); };
+  Explain explain = [](const reports::WhyInput& input) { return reports::explain_cluster(input); };
   co_return co_await respond(call, std::move(subject), std::move(explain));
 }
 
@@ -291,8 +278,8 @@ Answer why_node(Call& call) {
   }
   Subject subject{
       .cluster = cluster, .index = {.kind = store::IndexKind::kCluster, .value = cluster->name()}, .node = name};
-  Explain explain = [name](const reconcile::WhyInput& input) {
-    return reconcile::explain_node(input, *state::find_node(input.cluster, name));
+  Explain explain = [name](const reports::WhyInput& input) {
+    return reports::explain_node(input, *state::find_node(input.cluster, name));
   };
   co_return co_await respond(call, std::move(subject), std::move(explain));
 }
@@ -311,8 +298,8 @@ Answer why_operation(Call& call) {
                   .index = {.kind = store::IndexKind::kOperation, .value = id},
                   .node = {}};
   if (subject.cluster && subject.cluster->tenant() != operation.tenant()) subject.cluster = nullptr;
-  Explain explain = [operation = std::move(operation)](const reconcile::WhyInput& input) {
-    return reconcile::explain_operation(input, operation);
+  Explain explain = [operation = std::move(operation)](const reports::WhyInput& input) {
+    return reports::explain_operation(input, operation);
   };
   co_return co_await respond(call, std::move(subject), std::move(explain));
 }

@@ -97,6 +97,7 @@ http_client::Request request_for(const http::Exchange& exchange, const ha::PeerL
        std::initializer_list<std::pair<const char*, const std::string*>>{{"Authorization", &from.authorization},
                                                                          {"Content-Type", &from.content_type},
                                                                          {"If-Match", &from.if_match},
+                                                                         {"If-None-Match", &from.if_none_match},
                                                                          {"Last-Event-ID", &from.last_event_id},
                                                                          {"X-Reason", &from.reason},
                                                                          {"X-Emergency", &from.emergency},

@@ -94,7 +94,6 @@ Answer set_contents(Call& call) {
   auto& [options, object, operation] = asked;
   google::protobuf::Message& change = declared_change(call, operation.request);
   const std::string list = operation.request.has_content() ? "items" : "rules";
-  if (auto* items = object.if_contains("items")) model::bodies_to_text(*items);
   ESAAS_CO_CHECK(from_json(object, change));
   if (!object.contains(list) || !object.at(list).is_array())
     co_return fail(ErrorCode::kInvalidArgument, list + ": is required; an empty list removes all", list, "required");

@@ -27,6 +27,8 @@ Result<http::Response> list_platforms(Call& call) {
                              {"kind", platform.name == model::kMesos ? "mesos" : "kubernetes"},
                              {"is_default", platform.is_default},
                              {"connected", platform.connected},
+                             {"has_snapshot_folder", platform.has_snapshot_folder},
+                             {"reaches", boost::json::array(platform.reaches.begin(), platform.reaches.end())},
                              {"clusters", clusters[platform.name]}};
     if (tenant.empty() && !platform.problem.empty()) item["problem"] = platform.problem;
     items.push_back(std::move(item));

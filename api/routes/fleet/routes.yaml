@@ -140,6 +140,36 @@
     parameters: [tenant, phase, health, label, text, version, attention, wide_limit, cursor, at]
     responses:
       '200': {description: One page, content: {application/json: {schema: {$ref: '#/components/schemas/fleet'}}}}
+/v1/conditions:
+  get:
+    operationId: list_conditions
+    summary: List what is wrong or waiting, worst first, each with its remedy
+    description: With `cluster` or `tenant`, also what reaches it from above, such as a freeze of the fleet or a lost platform
+    x-roles: VOA
+    x-standby: leader
+    parameters: [tenant, cluster, least_severity, condition_type, wide_limit, cursor, at]
+    responses:
+      '200':
+        description: One page
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/conditions'}
+            example: {items: [{type: campaign_paused, severity: warning, subject: {kind: campaign, name: campaign-812}, campaign: campaign-812, message: 'The campaign is paused: the canary is slow', remedy: 'Remove the cause and continue the campaign, or skip the target, or cancel it.', command: esaas campaign show campaign-812}], counts: {critical: 0, warning: 1, info: 0}, seq: 1204}
+/v1/installation/findings:
+  get:
+    operationId: list_findings
+    summary: List the checks of the installation that fail
+    x-roles: voa
+    x-standby: leader
+    x-no-at: it tells of the configuration, which is not in the log
+    parameters: [all_conditions, wide_limit, cursor]
+    responses:
+      '200':
+        description: Worst first
+        content:
+          application/json:
+            schema: {type: object, required: [items], properties: {next_cursor: {type: string}, items: {type: array, items: {allOf: [{$ref: '#/components/schemas/condition'}, {type: object, required: [check, problem], properties: {check: {type: string, description: 'The check of the set-up, an older name of the type, or the type'}, problem: {type: string, description: The message}}}]}}}}
+            example: {items: [{type: unsafe_setup, severity: warning, subject: {kind: service, name: ''}, rule: backups, message: No backups of the log are scheduled., check: backups, problem: No backups of the log are scheduled., remedy: Set backup.directory and backup.period_s.}]}
 /v1/search:
   get:
     operationId: search

@@ -8,21 +8,6 @@
     parameters: [at]
     responses:
       '200': {description: The names, content: {application/json: {schema: {type: object, required: [installation, taken_over], properties: {installation: {type: string}, taken_over: {type: array, items: {type: string}}}}, example: {installation: south, taken_over: [north]}}}}
-/v1/installation/findings:
-  get:
-    operationId: list_findings
-    summary: List what is unsafe in the installation, each with its remedy
-    x-roles: voa
-    x-standby: leader
-    x-no-at: it tells of the configuration, which is not in the log
-    parameters: [wide_limit, cursor]
-    responses:
-      '200':
-        description: Those of the installation first, then those of each cluster
-        content:
-          application/json:
-            schema: {type: object, required: [items], properties: {next_cursor: {type: string}, items: {type: array, items: {type: object, required: [check, problem, remedy], properties: {check: {type: string}, cluster: {type: string}, problem: {type: string}, remedy: {type: string}}}}}}
-            example: {items: [{check: backups, problem: No backups of the log are scheduled., remedy: Set backup.directory and backup.period_s.}]}
 /v1/installation/take-over:
   post:
     operationId: take_over_installation

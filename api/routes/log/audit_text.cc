@@ -33,9 +33,9 @@ class AuditPages {
       if (!has_begun_) append_csv_header(fields({}, {}, {}), text);
       has_begun_ = true;
       for (const store::AuditEntry& entry : page.entries) {
-        ESAAS_TRY(const std::string* name, names_.of(entry.user));
+        ESAAS_TRY(const std::string name, names_.of(entry));
         ESAAS_TRY(const store::AuditDetails details, store::details_of(log_, entry));
-        append_csv(fields(entry, *name, details), text);
+        append_csv(fields(entry, name, details), text);
       }
       query_.cursor = page.next_cursor;
       is_over_ = page.next_cursor == 0;

@@ -14,6 +14,7 @@
 #include "store/log/event_log.h"
 #include "store/snapshots/past_states.h"
 #include "store/views/moment.h"
+#include "store/views/settings_diff.h"
 #include "store/views/state_diff.h"
 #include "store/views/trace_view.h"
 #include "store/views/user_names.h"
@@ -137,6 +138,7 @@ Answer get_diff(Call& call) {
     ESAAS_TRY(const auto before, states->at(answer.from.seq));
     ESAAS_TRY(const auto after, states->at(answer.to.seq));
     answer.diff = store::diff(*before, *after, request.query);
+    ESAAS_CHECK(store::add_settings_diff(log, *before, *after, request.query, answer.diff));
     std::erase_if(answer.diff.differences, [&](const auto& difference) {
       return is_bookkeeping(difference.path) || !may_see(caller, difference);
     });

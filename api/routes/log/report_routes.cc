@@ -116,7 +116,7 @@ Result<AuditRequest> read_audit_request(const Call& call) {
   if (audit.from && audit.to && *audit.from >= *audit.to) return from_is_not_before_to();
   if (is_csv) {
     ESAAS_TRY(request.csv_in, TimeZone::find(zone.empty() ? "UTC" : zone));
-  } else if (!zone.empty()) {
+  } else if (!zone.empty() && zone != "UTC") {
     return fail(ErrorCode::kInvalidArgument, "time_zone: applies only to CSV; JSON always uses UTC", "time_zone",
                 "csv_only");
   }
@@ -130,9 +130,9 @@ Result<json::object> read_audit_page(const store::EventLog& log, std::shared_ptr
   store::UserNames names(log, std::move(head));
   json::array items;
   for (const store::AuditEntry& entry : page.entries) {
-    ESAAS_TRY(const std::string* name, names.of(entry.user));
+    ESAAS_TRY(const std::string name, names.of(entry));
     json::object item = present(entry);
-    if (!name->empty()) item["user_name"] = *name;
+    if (!name.empty()) item["user_name"] = name;
     if (with_details) {
       ESAAS_TRY(const store::AuditDetails details, store::details_of(log, entry));
       item["change"] = details.what;

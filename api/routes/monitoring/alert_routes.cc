@@ -11,7 +11,8 @@
 #include "api/routes/submit.h"
 #include "core/base/proto_json.h"
 #include "core/base/units.h"
-#include "reconcilers/fleet/reports/attention.h"
+#include "core/state/monitoring.h"
+#include "reconcilers/fleet/reports/conditions.h"
 #include "reconcilers/runtime/monitor/alertmanager.h"
 #include "reconcilers/runtime/monitor/monitor.h"
 
@@ -21,12 +22,6 @@ namespace {
 namespace json = boost::json;
 
 constexpr std::size_t kNotifiedMax = 2'000;
-struct ListedAlert {
-  int urgency;
-  const model::Alert* alert;
-  const state::Monitoring* monitoring;
-  std::string cluster;
-};
 
 /// Alertmanager should not need a token that can delete clusters.
 Result<void> check_reporter(const Call& call) {
@@ -86,12 +81,13 @@ Result<http::Response> list_alerts(Call& call) {
   const std::size_t limit = query.number("limit", 1, 1000, 100);
   ESAAS_CHECK(query.done());
   const Time now = call.foundation.now();
-  std::vector<ListedAlert> firing;
+  reports::ConditionList firing;
+  std::map<std::string_view, const state::Monitoring*> monitorings;
   json::array silences;
-  const auto add = [&](const state::Monitoring& monitoring, const std::string& cluster, std::string_view tenant) {
+  const auto add = [&](const state::Monitoring& monitoring, std::string_view cluster, std::string_view tenant) {
     if (!auth::may_see(call.caller, tenant) || (!only.empty() && only != cluster)) return;
-    for (const model::Alert& alert : monitoring.alerts())
-      firing.push_back({reports::alert_urgency(alert, monitoring, now), &alert, &monitoring, cluster});
+    reports::report_alerts(monitoring, now, {firing, {"cluster", cluster}});
+    if (!monitoring.alerts().empty()) monitorings[cluster] = &monitoring;
     for (const model::Silence& silence : monitoring.silences()) {
       if (from_us(silence.expires_at_us()) <= now || silences.size() == limit) continue;
       json::object& item = silences.emplace_back(esaas::to_json(silence)).get_object();
@@ -101,10 +97,11 @@ Result<http::Response> list_alerts(Call& call) {
   const loop::Picture fleet = call.foundation.front.picture();
   add(fleet.head->monitoring(), "", "");
   for (const auto& cluster : fleet.clusters) add(cluster->monitoring(), cluster->name(), cluster->tenant());
-  std::ranges::stable_sort(firing, {}, &ListedAlert::urgency);
+  std::ranges::sort(firing, reports::is_worse);
   json::array items;
-  for (const ListedAlert& one : std::span(firing).first(std::min(limit, firing.size())))
-    items.push_back(present_alert(*one.alert, *one.monitoring, one.cluster, now));
+  for (const reports::Condition& one : std::span(firing).first(std::min(limit, firing.size())))
+    items.push_back(
+        present_alert(*one.source_as<model::Alert>(), *monitorings.at(one.cluster()), std::string(one.cluster()), now));
   const monitor::Monitor* monitor = call.foundation.monitor;
   const bool is_monitored = monitor != nullptr && !monitor->settings().alertmanager_url.empty();
   return http::json_response(json::object{{"items", std::move(items)},
@@ -134,6 +131,20 @@ Answer report_alerts(Call& call) {
   }
   ESAAS_CO_TRY(const auto outcomes, co_await submit_all(call, std::move(submissions)));
   co_return alerts_received(outcomes, std::move(skipped));
+}
+
+Result<http::Response> get_silence(Call& call) {
+  ESAAS_CHECK(Query(call.target).done());
+  const auto head = call.foundation.front.head();
+  std::shared_ptr<const state::Cluster> cluster;
+  if (call.parameters.size() > 1) {
+    ESAAS_TRY(cluster, find_cluster(call, call.parameters[0]));
+  }
+  const std::string& alert = call.parameters.back();
+  const auto* silence =
+      state::find_silence(cluster ? cluster->monitoring() : head->monitoring(), alert, call.foundation.now());
+  if (silence == nullptr) return fail(ErrorCode::kNotFound, "there is no silence of " + alert);
+  return http::json_response(esaas::to_json(*silence));
 }
 
 Answer change_silence(Call& call) {

@@ -14,8 +14,4 @@ boost::json::object present_alert(const model::Alert& alert, const state::Monito
   return object;
 }
 
-std::string alert_sentence(const model::Alert& alert) {
-  return "Alert " + alert.name() + " fires" + (alert.summary().empty() ? "." : ": " + alert.summary());
-}
-
 }  // namespace esaas::api

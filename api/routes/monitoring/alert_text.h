@@ -13,6 +13,5 @@ namespace esaas::api {
 /// `cluster` is empty for the controller's.
 boost::json::object present_alert(const model::Alert& alert, const state::Monitoring& monitoring,
                                   const std::string& cluster, Time now);
-/// "Alert NAME fires: SUMMARY"
-std::string alert_sentence(const model::Alert& alert);
+
 }  // namespace esaas::api

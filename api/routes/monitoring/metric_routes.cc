@@ -1,6 +1,7 @@
 // Routes for Prometheus: the controller's metrics, each cluster's, and service discovery.
 
 #include "api/routes/clusters/cluster_routes.h"
+#include "api/routes/fleet/situation.h"
 #include "api/routes/handlers.h"
 #include "api/routes/monitoring/metrics.h"
 #include "api/routes/query.h"
@@ -11,11 +12,13 @@ namespace {
 
 namespace json = boost::json;
 
-std::string metrics_of(std::span<const std::shared_ptr<const state::Cluster>> clusters, const monitor::Monitor* monitor,
-                       Time now) {
+std::string metrics_of(const reports::Situation& situation, const monitor::Monitor* monitor, bool has_clusters) {
   monitor::Exposition exposition;
-  for (const auto& cluster : clusters)
-    exposition.add(*cluster, monitor == nullptr ? nullptr : monitor->reading(*cluster).get(), now);
+  if (!situation.is_of_one_cluster && !situation.is_of_a_standby()) exposition.add_fleet(situation);
+  for (const auto& cluster : situation.fleet.clusters) {
+    if (has_clusters)
+      exposition.add(*cluster, monitor == nullptr ? nullptr : monitor->reading(*cluster).get(), situation);
+  }
   return std::move(exposition).text();
 }
 
@@ -34,17 +37,15 @@ Answer get_metrics(Call& call) {
   ESAAS_CO_CHECK(query.done());
   std::string text = call.foundation.metrics.text();
   const monitor::Monitor* monitor = call.foundation.monitor;
-  loop::FleetView fleet = call.foundation.front.fleet();
-  const bool is_small = monitor != nullptr && fleet.clusters.size() <= monitor->settings().clusters_in_metrics_max;
-  if (wanted == "all" || (wanted == "auto" && is_small)) {
-    std::function<Result<std::string>()> render = [fleet = std::move(fleet), monitor, now = call.foundation.now()] {
-      return metrics_of(fleet.clusters, monitor, now);
-    };
-    ESAAS_CO_TRY(const std::string more,
-                 co_await call.foundation.reads.run<std::string>(call.exchange, std::move(render)));
-    text += more;
-  }
-  co_return metrics_response(std::move(text));
+  const auto situation = situation_of(call);
+  const bool is_small =
+      monitor != nullptr && situation->fleet.clusters.size() <= monitor->settings().clusters_in_metrics_max;
+  // The controller's own metrics matter most while its readers hang, so they do not wait for one.
+  if (wanted == "none" || (wanted == "auto" && !is_small))
+    co_return metrics_response(text + metrics_of(*situation, monitor, false));
+  std::function<Result<std::string>()> render = [=] { return metrics_of(*situation, monitor, true); };
+  ESAAS_CO_TRY(const auto more, co_await call.foundation.reads.run<std::string>(call.exchange, std::move(render)));
+  co_return metrics_response(text + more);
 }
 
 /// Prometheus reaches the targets where it has reached this list.
@@ -68,7 +69,7 @@ Result<http::Response> list_metric_targets(Call& call) {
 Result<http::Response> get_cluster_metrics(Call& call) {
   ESAAS_CHECK(Query(call.target).done());
   ESAAS_TRY(const auto cluster, find_cluster(call, call.parameters[0]));
-  return metrics_response(metrics_of({&cluster, 1}, call.foundation.monitor, call.foundation.now()));
+  return metrics_response(metrics_of(*situation_of(call, cluster), call.foundation.monitor, true));
 }
 
 }  // namespace esaas::api

@@ -61,6 +61,16 @@
 /v1/silences/{alert}:
   parameters:
     - {name: alert, in: path, required: true, schema: {type: string}}
+  x-resource: silence
+  get:
+    operationId: get_controller_silence
+    summary: Get the silence of an alert that names no cluster
+    x-roles: voa
+    x-handler: get_silence
+    x-sync: true
+    parameters: [at]
+    responses:
+      '200': {description: The silence, content: {application/json: {schema: {$ref: '#/components/schemas/model.Silence'}}}}
   put:
     operationId: silence_controller_alert
     summary: Silence an alert that names no cluster
@@ -85,6 +95,15 @@
   parameters:
     - Cluster
     - {name: alert, in: path, required: true, schema: {type: string}}
+  x-resource: silence
+  get:
+    operationId: get_silence
+    summary: Get a silence
+    x-roles: VOA
+    x-sync: true
+    parameters: [at]
+    responses:
+      '200': {description: The silence, content: {application/json: {schema: {$ref: '#/components/schemas/model.Silence'}}}}
   put:
     operationId: silence_alert
     summary: Silence the cluster's alerts of this name

@@ -1,5 +1,5 @@
 #pragma once
-// The member `fit` of a dry run, and the stock of the agents that it stands on.
+// The room on the agents, by which a dry run says whether a change fits.
 
 #include <boost/asio/awaitable.hpp>
 #include <boost/json/object.hpp>
@@ -8,19 +8,22 @@
 #include <string>
 
 #include "api/routes/call.h"
+#include "reconcilers/fleet/preview/fit.h"
 
 namespace esaas::api {
 
 /// The master is asked unless its last books are recent. Errors: those of loop::Front::ledger, and kDeadlineExceeded.
 boost::asio::awaitable<Result<std::shared_ptr<const reconcile::Stock>>> current_stock(const Call& call);
 
-/// Of the change from `before`, which is null for a create, to `after`.
-boost::asio::awaitable<boost::json::object> preview_fit(const Call& call, std::shared_ptr<const state::Cluster> before,
-                                                        std::shared_ptr<const state::Cluster> after,
-                                                        bool has_single_copies);
-boost::json::object unknown_fit(std::string_view why);
+struct Room {
+  std::shared_ptr<const reconcile::OfferSet> offers;
+  std::string why_none;  ///< a clause
+};
+/// What is free for the tenant, or with an empty name for any.
+boost::asio::awaitable<Room> look_at_room(const Call& call, const std::string& tenant, std::string_view evacuated = {});
 
 /// Adds `fit` and `consequences` to the preview of the agent's evacuation.
-boost::asio::awaitable<void> add_evacuation(const Call& call, std::string agent_id, boost::json::object& preview);
+boost::asio::awaitable<Result<void>> add_evacuation(const Call& call, std::string agent_id,
+                                                    boost::json::object& preview);
 
 }  // namespace esaas::api

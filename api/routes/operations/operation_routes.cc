@@ -12,11 +12,11 @@
 #include "api/routes/submit.h"
 #include "core/base/proto_json.h"
 #include "core/commands/copies.h"
+#include "core/commands/operation_holds.h"
 #include "core/commands/operation_queue.h"
 #include "core/model/request.h"
 #include "core/model/rule_ids.h"
 #include "core/state/transfers.h"
-#include "reconcilers/fleet/preview/explain.h"
 #include "store/views/operation_view.h"
 
 namespace esaas::api {
@@ -68,7 +68,7 @@ json::object present_open(const Call& call, const state::Operation& operation) {
   }
   auto& holds = object["holds"].get_array();  // only now: adding a member invalidates references
   for (const auto& hold : cluster->holds()) {
-    if (reconcile::concerns(hold, operation, *cluster)) holds.push_back(present(hold, call.foundation.now()));
+    if (command::holds_operation(hold, operation, *cluster)) holds.push_back(present(hold, call.foundation.now()));
   }
   return object;
 }

@@ -1,14 +1,14 @@
 // POST /v1/operations/{operation}/undo: takes an operation's change back by another operation, made from the log.
 
 #include <boost/json/array.hpp>
-#include <boost/json/parse.hpp>
-#include <boost/json/serialize.hpp>
 
 #include "api/routes/body.h"
+#include "api/routes/dry_run.h"
 #include "api/routes/handlers.h"
 #include "api/routes/read_pool.h"
 #include "api/routes/submit.h"
 #include "core/base/proto_json.h"
+#include "core/commands/define_cluster.h"
 #include "store/views/operation_view.h"
 #include "store/views/undo.h"
 
@@ -65,35 +65,27 @@ Result<std::optional<http::Response>> seen_before(const Call& call, const Change
   return response;
 }
 
-/// Each only when nobody else has changed the cluster since the one before it. What was accepted stays accepted.
-Answer submit_one_by_one(const Call& call, ChangeOptions options, const state::Cluster& cluster,
-                         const store::Undo& undo, const std::string& reason) {
-  json::array operations;
-  loop::Accepted last;
-  std::uint64_t revision = options.if_match.value_or(cluster.revision());
-  for (const model::Request& request : undo.requests) {
-    auto operation = make_operation(call, cluster, request, reason);
-    operation.if_match = revision;
-    auto submission = make_submission(call, std::move(operation), options);
-    auto accepted = co_await submit(call, std::move(submission));
-    if (!accepted && !operations.empty()) {
-      accepted.error().detail += "; accepted before that: " + json::serialize(operations) + "; repeat the undo";
-    }
-    ESAAS_CO_TRY(last, std::move(accepted));
-    operations.push_back(json::value(last.operation_id));
-    revision = last.revision;
-    options.idempotency_key.clear();  // it stands for the first
-  }
-  json::object body{{"operation_id", operations.front()},
+/// Only when nobody has changed the cluster since the undo was worked out.
+Answer submit_undo(const Call& call, ChangeOptions options, const state::Cluster& cluster, const store::Undo& undo,
+                   const std::string& reason) {
+  std::vector<command::SubmitOperation> steps;
+  for (const model::Request& request : undo.requests) steps.push_back(make_operation(call, cluster, request, reason));
+  steps.front().if_match = options.if_match.value_or(cluster.revision());
+  auto submission = make_submission(call, command::all_or_none(steps), options);
+  auto answer = co_await submit(call, std::move(submission));
+  if (!answer) command::take_refused_step(answer.error());
+  ESAAS_CO_TRY(const loop::Accepted accepted, std::move(answer));
+  ESAAS_CO_TRY(const json::array operations, co_await list_operations_of(call, accepted));
+  json::object body{{"operation_id", accepted.operation_id},
                     {"cluster", cluster.name()},
-                    {"seq", last.seq},
-                    {"revision", last.revision},
+                    {"seq", accepted.seq},
+                    {"revision", accepted.revision},
                     {"undoes", call.parameters[0]},
                     {"operations", operations},
                     {"changes", json::array(undo.changes.begin(), undo.changes.end())}};
   http::Response response = http::json_response(body, 202);
-  response.headers.emplace_back("Location", "/v1/operations/" + std::string(operations.front().as_string()));
-  response.headers.emplace_back("ETag", '"' + std::to_string(last.revision) + '"');
+  response.headers.emplace_back("Location", "/v1/operations/" + accepted.operation_id);
+  response.headers.emplace_back("ETag", '"' + std::to_string(accepted.revision) + '"');
   co_return response;
 }
 
@@ -101,8 +93,9 @@ Answer preview_undo(const Call& call, const ChangeOptions& options, const state:
                     const store::Undo& undo, const std::string& reason) {
   auto operation = make_operation(call, cluster, undo.requests.front(), reason);
   operation.if_match = options.if_match;
-  ESAAS_CO_TRY(auto response, co_await submit_operation(call, options, std::move(operation)));
-  auto body = json::parse(response.body).as_object();
+  auto first = make_submission(call, std::move(operation), options);
+  std::vector<model::Request> later(undo.requests.begin() + 1, undo.requests.end());
+  ESAAS_CO_TRY(json::object body, co_await preview_with_later(call, std::move(first), std::move(later)));
   body["undoes"] = call.parameters[0];
   body["changes"] = json::array(undo.changes.begin(), undo.changes.end());
   auto& requests = body["requests"].emplace_array();
@@ -127,7 +120,7 @@ Answer undo_operation(Call& call) {
   if (!cluster) co_return fail(ErrorCode::kNotFound, "cluster " + operation.cluster() + " of " + id + " is gone");
   ESAAS_CO_TRY(const auto undo, co_await read_undo(call, id, confirm, cluster));
   if (options.dry_run) co_return co_await preview_undo(call, options, *cluster, undo, reason);
-  co_return co_await submit_one_by_one(call, std::move(options), *cluster, undo, reason);
+  co_return co_await submit_undo(call, std::move(options), *cluster, undo, reason);
 }
 
 }  // namespace esaas::api

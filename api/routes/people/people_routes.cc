@@ -18,6 +18,7 @@
 #include "core/base/proto_json.h"
 #include "core/commands/accounts.h"
 #include "core/commands/checks.h"
+#include "core/state/people.h"
 
 namespace esaas::api {
 namespace {
@@ -108,6 +109,15 @@ Result<http::Response> list_people(Call& call) {
   return http::json_response(builder.finish());
 }
 
+Result<http::Response> get_person(Call& call) {
+  ESAAS_CHECK(Query(call.target).done());
+  const auto head = call.foundation.front.head();
+  const state::Person* person = state::find_person(*head, command::normal_user_name(call.parameters[0]));
+  if (person == nullptr || !command::manages(call.caller, person->account()))
+    return fail(ErrorCode::kNotFound, "there is no account " + call.parameters[0]);
+  return http::json_response(present(*person, call.foundation.now()));
+}
+
 Answer create_account(Call& call) {
   ESAAS_CO_TRY(const auto options, read_change_options(call));
   ESAAS_CO_TRY(const AccountBody body, read_account(call, {}));
@@ -123,10 +133,16 @@ Answer change_account(Call& call) {
     co_return fail(ErrorCode::kConflict, "password: changing your own needs the current one: use your account page",
                    "password", "not_own_account");
   }
+  const bool replaces = call.request().verb == http::Verb::kPut;
+  if (replaces && body.password && state::find_person(*call.foundation.front.head(), account.name()) == nullptr) {
+    command::CreateAccount create{.account = account};
+    co_return co_await submit_account(call, std::move(create), body, options);
+  }
   command::ChangeAccount change{.name = account.name()};
-  if (body.members.contains("display_name")) change.display_name = account.display_name();
-  if (body.members.contains("grants")) change.grants.emplace(account.grants().begin(), account.grants().end());
-  if (body.members.contains("disabled")) change.disabled = account.disabled();
+  if (replaces || body.members.contains("display_name")) change.display_name = account.display_name();
+  if (replaces || body.members.contains("grants"))
+    change.grants.emplace(account.grants().begin(), account.grants().end());
+  if (replaces || body.members.contains("disabled")) change.disabled = account.disabled();
   co_return co_await submit_account(call, std::move(change), body, options);
 }
 

@@ -90,6 +90,25 @@
       '202': {$ref: '#/components/responses/logged'}
 /v1/people/{person}:
   parameters: [Person]
+  x-resource: person
+  get:
+    operationId: get_person
+    summary: Get an account
+    x-roles: A
+    x-sync: true
+    parameters: [at]
+    responses:
+      '200': {description: The account, content: {application/json: {schema: {$ref: '#/components/schemas/person'}}}}
+  put:
+    operationId: put_account
+    summary: Create or replace a local account; without a password, an existing one keeps its own
+    x-roles: A
+    x-handler: change_account
+    parameters: [dry_run, rehearse, IdempotencyKey]
+    requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/account_change'}}}}
+    responses:
+      '200': {$ref: '#/components/responses/preview'}
+      '202': {$ref: '#/components/responses/logged'}
   patch:
     operationId: change_account
     summary: Change an account; revokes personal tokens that exceed its new roles

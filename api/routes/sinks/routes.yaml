@@ -12,6 +12,7 @@
 /v1/sinks/{sink}:
   parameters:
     - {name: sink, in: path, required: true, schema: {type: string}}
+  x-resource: sink
   get:
     operationId: get_sink
     summary: Get a sink with its position (through_seq), lag (lag_events) and last error

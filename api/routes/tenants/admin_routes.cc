@@ -120,12 +120,30 @@ Result<http::Response> list_tenants(Call& call) {
   return http::json_response(builder.finish());
 }
 
+Result<http::Response> get_tenant(Call& call) {
+  ESAAS_CHECK(Query(call.target).done());
+  ESAAS_TRY(const auto tenant, find_visible_tenant(call, call.parameters[0]));
+  return http::json_response(json::object{{"name", tenant->name()}});
+}
+
 Answer create_tenant(Call& call) {
   ESAAS_CO_TRY(auto options, read_change_options(call));
   ESAAS_CO_TRY(auto object, read_object(call.request()));
   command::CreateTenant create;
   ESAAS_CO_TRY(create.name, take_text(object, "name"));
   ESAAS_CO_CHECK(refuse_rest(object, "name"));
+  if (!call.parameters.empty()) {
+    if (!create.name.empty() && create.name != call.parameters[0])
+      co_return fail(ErrorCode::kInvalidArgument, "name: differs from the one in the path", "name", "same_name");
+    create.name = call.parameters[0];
+    if (options.if_match) {
+      state::FleetState fleet;
+      fleet.head = *call.foundation.front.head();
+      ESAAS_CO_CHECK(
+          command::check_precondition(fleet, {{command::Resource::Kind::kTenant, create.name}, *options.if_match}));
+    }
+    if (call.foundation.front.tenant(create.name)) co_return http::json_response(json::object{{"name", create.name}});
+  }
   const std::string name = create.name;
   std::function<Result<bool>()> was_used = [&log = call.foundation.log, name] { return is_or_was_tenant(log, name); };
   ESAAS_CO_TRY(create.was_used, co_await call.foundation.reads.run<bool>(call.exchange, std::move(was_used)));
@@ -151,6 +169,15 @@ Answer delete_tenant(Call& call) {
 }
 
 Result<http::Response> list_tokens(Call& call) { return list_tokens_of<Whose::kTenant>(call); }
+
+Result<http::Response> get_token(Call& call) {
+  ESAAS_CHECK(Query(call.target).done());
+  const auto head = call.foundation.front.head();
+  const auto token = std::ranges::find(head->tokens(), call.parameters[0], &state::Token::token_id);
+  if (token == head->tokens().end() || !auth::may_see(call.caller, token->tenant()))
+    return fail(ErrorCode::kNotFound, "there is no token " + call.parameters[0]);
+  return http::json_response(present(*token));
+}
 
 Answer issue_token(Call& call) { return issue_token_of<Whose::kTenant>(call); }
 

@@ -20,6 +20,25 @@
 /v1/tenants/{tenant}:
   parameters:
     - {name: tenant, in: path, required: true, schema: {type: string}}
+  x-resource: tenant
+  get:
+    operationId: get_tenant
+    summary: Get a tenant
+    x-roles: VOBA
+    x-sync: true
+    parameters: [at]
+    responses:
+      '200': {description: The tenant, content: {application/json: {schema: {$ref: '#/components/schemas/tenant_line'}}}}
+  put:
+    operationId: put_tenant
+    summary: Create a tenant unless it exists
+    x-roles: a
+    x-handler: create_tenant
+    parameters: [dry_run, rehearse, IdempotencyKey]
+    requestBody: {required: true, content: {application/json: {schema: {type: object, additionalProperties: false, properties: {name: {type: string, description: As in the path}}}, example: {name: shop}}}}
+    responses:
+      '200': {description: 'It exists, or a dry run', content: {application/json: {schema: {oneOf: [{$ref: '#/components/schemas/tenant_line'}, {$ref: '#/components/schemas/preview'}]}}}}
+      '201': {description: Created, content: {application/json: {schema: {type: object, required: [name, seq], properties: {name: {type: string}, seq: {type: integer}}}}}}
   delete:
     operationId: delete_tenant
     summary: Delete a tenant that has no clusters and no quota. Its tokens are void at once; its last months can still be closed
@@ -31,6 +50,7 @@
 /v1/tenants/{tenant}/quota:
   parameters:
     - {name: tenant, in: path, required: true, schema: {type: string}}
+  x-resource: quota
   get:
     operationId: get_quota
     summary: Get a tenant's quota and its use
@@ -56,6 +76,7 @@
 /v1/tenants/{tenant}/policies:
   parameters:
     - {name: tenant, in: path, required: true, schema: {type: string}}
+  x-resource: policies
   get:
     operationId: get_tenant_policies
     summary: Get the policies of the tenant's clusters that have none of their own
@@ -94,6 +115,15 @@
 /v1/tokens/{token}:
   parameters:
     - {name: token, in: path, required: true, schema: {type: string}}
+  x-resource: token
+  get:
+    operationId: get_token
+    summary: Get a token, without its secret
+    x-roles: A
+    x-sync: true
+    parameters: [at]
+    responses:
+      '200': {description: The token, content: {application/json: {schema: {$ref: '#/components/schemas/state.Token'}}}}
   delete:
     operationId: revoke_token
     summary: Revoke a token at once

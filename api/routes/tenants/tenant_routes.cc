@@ -2,6 +2,7 @@
 
 #include "api/routes/body.h"
 #include "api/routes/handlers.h"
+#include "api/routes/operations/many_previews.h"
 #include "api/routes/query.h"
 #include "api/routes/submit.h"
 #include "api/routes/visible.h"
@@ -53,6 +54,29 @@ Result<model::Quota> read_quota(const json::object& object) {
   return quota;
 }
 
+/// As if each cluster without policies of its own were given these.
+Answer preview_policies(const Call& call, loop::Submission submission) {
+  const auto requests = std::make_shared<ManyPreviews::Requests>(1);
+  model::Request& request = requests->front();
+  *request.mutable_policies()->mutable_policies() = std::get<command::SetTenantPolicies>(submission.command).policies;
+  ESAAS_CO_TRY(const auto previewed, co_await ask_for_preview(call, std::move(submission)));
+  ESAAS_CO_TRY(const auto tenant, find_visible_tenant(call, call.parameters[0]));
+  std::vector<ManyPreviews::Row> rows;
+  for (const auto& cluster : call.foundation.front.fleet_of(tenant->name()).clusters) {
+    if (!cluster->spec().has_policies() && !cluster->has_deleted()) rows.push_back({cluster, requests});
+  }
+  const auto previews = std::make_shared<ManyPreviews>(call);
+  ESAAS_CO_CHECK(co_await previews->add(call, std::move(rows)));
+  co_await previews->ask_clusters(call);
+  json::object sums = previews->sums();
+  json::object preview = api::to_json(previewed);
+  preview["impact"] = std::move(sums["impact"]);
+  json::array& sentences = (preview["consequences"] = std::move(sums["consequences"])).as_array();
+  const auto changes = reconcile::policy_changes(tenant->policies(), request.policies().policies());
+  sentences.insert(sentences.begin(), changes.begin(), changes.end());
+  co_return http::json_response(preview);
+}
+
 }  // namespace
 
 Result<http::Response> get_tenant_policies(Call& call) {
@@ -80,14 +104,7 @@ Answer set_tenant_policies(Call& call) {
   set.policies = body.policies();
   const std::string tenant = set.tenant;
   auto submission = make_submission(call, std::move(set), options);
-  if (options.dry_run) {
-    ESAAS_CO_TRY(const auto previewed, co_await ask_for_preview(call, std::move(submission)));
-    ESAAS_CO_TRY(const auto before, find_visible_tenant(call, tenant));
-    const auto changes = reconcile::policy_changes(before->policies(), body.policies());
-    json::object preview = to_json(previewed);
-    preview["consequences"] = json::array(changes.begin(), changes.end());
-    co_return http::json_response(preview);
-  }
+  if (options.dry_run) co_return co_await preview_policies(call, std::move(submission));
   ESAAS_CO_TRY(const auto accepted, co_await submit(call, std::move(submission)));
   auto response = http::json_response(json::object{{"tenant", tenant}, {"seq", accepted.seq}}, 202);
   response.headers.emplace_back("Location", "/v1/tenants/" + tenant + "/policies");

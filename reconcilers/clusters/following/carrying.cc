@@ -10,6 +10,7 @@
 #include "core/commands/contents.h"
 #include "core/commands/repositories.h"
 #include "core/model/content.h"
+#include "core/state/removals.h"
 #include "reconcilers/engines/rest/requests.h"
 #include "reconcilers/plan/facts/other_copy.h"
 #include "reconcilers/plan/requests/repository_writers.h"
@@ -97,6 +98,7 @@ void add_node_settings(const View& view, std::vector<std::string>& sentences) {
   const auto settings_of = [](const state::Cluster& cluster) {
     std::set<std::pair<std::string, std::string>> all;
     for (const model::NodeGroup& group : cluster.spec().node_groups()) {
+      if (!state::is_in_use(cluster, group)) continue;
       for (const model::Setting& setting : group.settings()) all.emplace(setting.key(), setting.value());
     }
     return all;

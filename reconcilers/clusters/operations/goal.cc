@@ -32,6 +32,7 @@ bool groups_are_complete(const state::Cluster& cluster) {
     for (const Node& node : cluster.nodes()) {
       if (node.group() != group.name() || stands_aside(cluster, node)) continue;
       if (node.removing() || node.has_growth() || !equal(node.resources(), group.resources())) return false;
+      if (node.place().has_outdated()) return false;
       ++members;
     }
     return members == group.count();

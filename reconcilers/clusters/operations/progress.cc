@@ -100,7 +100,7 @@ void count_resized(const View& view, const model::NodeGroup& group, Steps& steps
   Count resized{0, group.count()};
   for (const Node& node : view.cluster().nodes()) {
     const bool is_new = node.group() == group.name() && !node.removing() && equal(node.resources(), group.resources());
-    if (is_new && is_joined(node)) ++resized.done;
+    if (is_new && is_joined(node) && !node.place().has_outdated()) ++resized.done;
   }
   resized.done = std::min(resized.done, resized.total);
   steps.set("resize", resized, true);
@@ -175,6 +175,9 @@ void hold_for_health(const View& view, Draft& draft) {
   if (is_silent_for_long(view)) {
     return draft.hold(rule::kHealthUnknown, "", *refuse_unknown_health(view), view.now() + std::chrono::seconds{30});
   }
+  // An upgrade changes the version only after its checks, its rehearsal and its snapshot.
+  const model::Request& request = view.input().operation->request();
+  if (request.has_upgrade() && request.upgrade().version() != view.cluster().spec().version()) return;
   if (!is_converged(view)) return;
   draft.hold(rule::kWaitsForHealth, "", refuse_to_end(view), view.now() + std::chrono::seconds{30});
 }

@@ -69,6 +69,16 @@ bool is_refused(const RequestAnswer& answer) {
   return answer.status == 500 && is_error_of_a_refusal(answer.body);
 }
 
+/// Engines take a user's definition apart without checking its shape, so any Java exception may come with 500. The
+/// errors that another try can cure are those between nodes.
+bool is_refused_content(const RequestAnswer& answer) {
+  constexpr std::array kPassing{"node_",   "master", "transport",   "connect",
+                                "timeout", "commit", "interrupted", "memory"};
+  const auto body = answer.status == 500 ? object_of(answer.body) : std::nullopt;
+  const std::string_view type = body ? string_at(*body, {"error", "type"}) : "";
+  return !type.empty() && std::ranges::none_of(kPassing, [&](const char* word) { return type.contains(word); });
+}
+
 bool is_unacknowledged(const json::object& answer) { return json_at(answer, {"acknowledged"}) == false; }
 
 /// Whether `settings`, flat or nested, has the key.
@@ -137,7 +147,8 @@ std::optional<Verdict> judge(const RequestAnswer& answer, const state::Elasticse
   // The answer has a reason for each shard, and the one that matters could be cut off.
   if (answer.status == 409 && kind_of_error(answer.body) == ErrorKind::kWritesAreRunning)
     return Verdict{false, "ongoing operations on a shard"};
-  if (is_refused(answer)) return Verdict{false, shortened(words_of(answer.body))};
+  if (is_refused(answer) || (request.purpose() == "put_content" && is_refused_content(answer)))
+    return Verdict{false, shortened(words_of(answer.body))};
   if (answer.status < 200 || answer.status >= 300) return std::nullopt;
   const auto body = object_of(answer.body);
   if (!body) return Verdict{true, {}};

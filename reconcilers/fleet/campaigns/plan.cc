@@ -15,6 +15,7 @@
 #include "core/state/policies.h"
 #include "core/state/timetable.h"
 #include "core/state/transfers.h"
+#include "reconcilers/fleet/campaigns/earlier_waves.h"
 #include "reconcilers/fleet/campaigns/starts.h"
 #include "reconcilers/fleet/campaigns/vitals.h"
 
@@ -28,11 +29,6 @@ constexpr Duration kLooksEvery = std::chrono::seconds{2};
 /// With what holds an operation beside the active one, and with the nodes of an agent that is back.
 constexpr Duration kPatience = std::chrono::minutes{30};
 constexpr std::size_t kWhyBytesMax = 2'000;
-/// For a cluster of an earlier wave. A new index is red for a moment, and a node that fails makes it yellow for
-/// minutes.
-constexpr Duration kRedForLong = std::chrono::minutes{1};
-constexpr Duration kWorseForLong = std::chrono::minutes{30};
-constexpr std::size_t kRegressionsAtOnce = 256;
 
 /// Changes of steps, and the reasons among them to pause.
 struct Review {
@@ -204,32 +200,23 @@ void compare(Review& review, const CampaignStep& step) {
   if (whys.empty() && !campaign.plan().has_agents()) event.mutable_campaign_step_changed()->set_stays_watched(true);
 }
 
-/// Harm may show days after the watch. True: a cluster has only just turned red, so nothing may begin yet.
+/// True: no step may begin yet.
 bool review_earlier_waves(Review& review) {
-  bool is_in_doubt = false;
-  for (const model::Vitals& before : review.campaign.changed()) {
-    const state::Cluster* cluster = command::cluster_of(review.ground.fleet, review.campaign, before.cluster());
-    if (cluster == nullptr || cluster->phase() != state::CLUSTER_PHASE_RUNNING) continue;
-    model::Vitals after;
-    after.set_cluster(before.cluster());
-    after.set_health(std::max(cluster->health().status(), model::HEALTH_STATUS_UNKNOWN));
-    if (after.health() >= before.health()) continue;
-    const Duration lasted = review.ground.now - from_us(cluster->health_since_at_us());
-    // Somebody's restart explains it for a while.
-    const bool is_red = after.health() == model::HEALTH_STATUS_RED && cluster->active_operation().empty();
-    if (lasted < (is_red ? kRedForLong : kWorseForLong)) {
-      is_in_doubt |= is_red;
-      continue;
-    }
-    const std::string why = "Cluster " + cluster->name() +
-                            " is worse than before: " + regression(before, after, review.campaign.plan().waves());
+  const Campaign& campaign = review.campaign;
+  const EarlierWaves found = look_at_earlier_waves(campaign, review.ground);
+  for (const auto& [after, why] : found.harmed) {
     CampaignStep step;
-    step.mutable_target()->set_name(cluster->name());
+    step.mutable_target()->set_name(after.cluster());
     *review.note(step, model::STEP_STATUS_REGRESSED, why).mutable_campaign_step_changed()->add_after() = after;
     review.pause(why);
-    if (review.events.size() >= kRegressionsAtOnce) break;
   }
-  return is_in_doubt;
+  const std::string& waits = found.why_wait.empty() ? campaign.waits() : found.why_wait;
+  if (review.why_paused.empty() && (found.have_doubts_changed || waits != campaign.waits())) {
+    auto& payload = *review.events.emplace_back(command::event_of(campaign)).mutable_campaign_wait_changed();
+    payload.set_why(waits);
+    payload.mutable_doubts()->mutable_clusters()->Assign(found.in_doubt.begin(), found.in_doubt.end());
+  }
+  return !found.why_wait.empty();
 }
 
 /// Whoever has seen a part of the events must not go on.

@@ -5,7 +5,8 @@
 //     its steps end      one that fails or is stuck pauses the campaign
 //     it is watched      for `watch_s`, once no step is under way and none can begin
 //     it is compared     with the time before (vitals.h); a regression pauses the campaign
-//     it stays watched   until the campaign ends; a cluster whose health has fallen for long pauses it
+//     it stays watched   until the campaign ends; a cluster that is worse holds it, and then pauses it
+//     (earlier_waves.h)
 
 #include <optional>
 #include <vector>

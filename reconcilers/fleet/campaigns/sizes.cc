@@ -10,8 +10,8 @@
 namespace esaas::campaigns {
 namespace {
 
-constexpr Duration kNodeStarts = std::chrono::minutes{2};
-constexpr Duration kRequestIsAnswered = std::chrono::seconds{5};
+using reconcile::kNodeStarts;
+using reconcile::kRequestIsAnswered;
 
 Duration time_to_replace(const state::Cluster& cluster, const model::Resources& resources) {
   return kNodeStarts + state::time_to_move(cluster, reconcile::assumed_bytes_on(resources));

@@ -13,6 +13,7 @@
 #include "core/state/timetable.h"
 #include "reconcilers/fleet/campaigns/sizes.h"
 #include "reconcilers/fleet/campaigns/vitals.h"
+#include "reconcilers/fleet/preview/deletions.h"
 
 namespace esaas::campaigns {
 namespace {
@@ -170,8 +171,11 @@ bool end_if_refused(const Campaign& campaign, const Ground& ground, const Target
              "The cluster was changed after the undo was worked out: repeat the undo.");
     return true;
   }
-  const Result<void> accepted =
-      ground.check(command::operations_of(campaign, target).front(), command::caller_of(campaign));
+  Result<void> accepted = ground.check(command::operations_of(campaign, target).front(), command::caller_of(campaign));
+  if (accepted && campaign.plan().unconfirmed() &&
+      reconcile::may_delete(cluster, request_of(campaign, target), ground.fleet.find_tenant(cluster.tenant())))
+    accepted =
+        fail(ErrorCode::kInvalidArgument, "confirm: this may delete something, which the dry run names", "confirm");
   if (accepted) return false;
   std::string why = accepted.error().detail;
   if (accepted.error().field == "confirm")

@@ -46,15 +46,21 @@ void compare(const model::Load& before, const model::Load& after, const model::W
 
 }  // namespace
 
-model::Vitals vitals_of(const Ground& ground, const state::Cluster& cluster, Time since) {
+model::Vitals health_and_alerts(const state::Cluster& cluster, Time now) {
   model::Vitals vitals;
   vitals.set_cluster(cluster.name());
   if (cluster.phase() != state::CLUSTER_PHASE_RUNNING) return vitals;
   vitals.set_health(std::max(cluster.health().status(), model::HEALTH_STATUS_UNKNOWN));
   for (const model::Alert& alert : cluster.monitoring().alerts()) {
-    const bool is_silenced = state::find_silence(cluster.monitoring(), alert.name(), ground.now) != nullptr;
+    const bool is_silenced = state::find_silence(cluster.monitoring(), alert.name(), now) != nullptr;
     if (!is_silenced && std::ranges::count(vitals.alerts(), alert.name()) == 0) vitals.add_alerts(alert.name());
   }
+  return vitals;
+}
+
+model::Vitals vitals_of(const Ground& ground, const state::Cluster& cluster, Time since) {
+  model::Vitals vitals = health_and_alerts(cluster, ground.now);
+  if (cluster.phase() != state::CLUSTER_PHASE_RUNNING) return vitals;
   if (auto load = ground.load_of(cluster, since)) *vitals.mutable_load() = std::move(*load);
   return vitals;
 }

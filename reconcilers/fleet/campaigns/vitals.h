@@ -7,6 +7,7 @@
 
 namespace esaas::campaigns {
 
+model::Vitals health_and_alerts(const state::Cluster& cluster, Time now);
 /// With the load since `since`.
 model::Vitals vitals_of(const Ground& ground, const state::Cluster& cluster, Time since);
 

@@ -17,8 +17,6 @@
 #include "core/state/fleet_state.h"
 #include "core/state/following.h"
 #include "core/state/kept.h"
-#include "core/state/launch_inputs.h"
-#include "core/state/node_files.h"
 #include "core/state/platforms.h"
 #include "reconcilers/before7/warnings.h"
 #include "reconcilers/clusters/following/write_blocks.h"
@@ -60,12 +58,10 @@ std::string nodes(std::uint64_t count) { return count == 1 ? "1 node" : fmt::for
 std::string all_stop(std::uint64_t count) { return count == 1 ? "The node stops" : "All " + nodes(count) + " stop"; }
 std::string restart(std::uint64_t count) { return nodes(count) + (count == 1 ? " restarts" : " restart"); }
 
-/// Nodes of Elasticsearch; of one group when it is named.
-std::uint64_t nodes_of(const state::Cluster& cluster, const std::string& group = {}) {
+/// Without companions.
+std::uint64_t nodes_of(const state::Cluster& cluster) {
   std::uint64_t count = 0;
-  for (const model::NodeGroup& one : cluster.spec().node_groups()) {
-    if (group.empty() ? !state::is_companion(one) : one.name() == group) count += one.count();
-  }
+  for (const model::NodeGroup& one : cluster.spec().node_groups()) count += state::is_companion(one) ? 0 : one.count();
   return count;
 }
 
@@ -80,42 +76,15 @@ const model::NodeGroup& group_of(const state::Cluster& cluster, const std::strin
   return group == nullptr ? model::NodeGroup::default_instance() : *group;
 }
 
-/// Open indices that only one node has; all of them are told of where nobody has looked.
-std::string unavailable(const Observation* seen) {
-  if (seen == nullptr) return ", except for indices without replicas";
-  std::vector<std::string> single;
-  for (const IndexInfo& index : seen->indices) {
-    if (index.open && index.replicas == 0) single.push_back(index.name);
+Sentences restart_sentences(const JudgedChange& change) {
+  const std::uint64_t of_engine = change.course.engine_restarts();
+  const std::uint64_t count = of_engine > 0 ? of_engine : change.course.restarted.size();
+  if (count == 0) return {};
+  if (!change.course.all_at_once) {
+    return told(restart(count) + (count == 1 ? " with its own data; " : ", one at a time, each with its own data; ") +
+                    change.interruption.words,
+                kRestartWaits);
   }
-  return single.empty() ? "" : ", except for indices without replicas: " + listed(single);
-}
-
-/// Who answers while nodes of the group restart one at a time; of all groups when it is empty.
-std::string meanwhile(const state::Cluster& cluster, const std::string& group, const Observation* seen) {
-  std::uint64_t masters = 0;
-  bool restarts_masters = false;
-  bool restarts_data = false;
-  for (const model::NodeGroup& one : cluster.spec().node_groups()) {
-    const bool restarts = one.count() > 0 && (group.empty() || one.name() == group);
-    masters += state::is_master_eligible(one) ? one.count() : 0;
-    restarts_masters |= restarts && state::is_master_eligible(one);
-    restarts_data |= restarts && state::holds_data(one);
-  }
-  if (nodes_of(cluster) == 1) return "the cluster is unavailable until it is back.";
-  if (restarts_masters && masters == 1) return "the cluster is unavailable while its only master restarts.";
-  if (!restarts_data) return "the cluster stays available.";
-  if (data_nodes_of(cluster) == 1) return "all indices are unavailable while the only data node restarts.";
-  return "the cluster stays available" + unavailable(seen) + ".";
-}
-
-Sentences rolling(const state::Cluster& cluster, const std::string& group = {}, const Observation* seen = nullptr) {
-  const std::uint64_t count = nodes_of(cluster, group);
-  return told(restart(count) + (count == 1 ? " with its own data; " : ", one at a time, each with its own data; ") +
-                  meanwhile(cluster, group, seen),
-              kRestartWaits);
-}
-
-Sentences all_at_once(std::uint64_t count) {
   return told(
       restart(count) + (count == 1 ? ": the cluster is unavailable until it is back."
                                    : ", all at once: the cluster is unavailable until enough of them are back."),
@@ -133,29 +102,33 @@ Sentences of_count(std::uint64_t before, std::uint64_t after) {
               kRemovalWaits);
 }
 
-Sentences of(const state::Cluster& cluster, const model::ResizeNodeGroup& request) {
-  const model::NodeGroup& group = group_of(cluster, request.group());
-  const std::uint32_t count = request.count() == 0 ? group.count() : request.count();
+Sentences of(const JudgedChange& change, const model::ResizeNodeGroup& request) {
+  const model::NodeGroup& group = group_of(change.cluster, request.group());
+  const Course& course = change.course;
   Sentences sentences;
-  if (request.has_resources()) {
-    const std::uint32_t kept = std::min(group.count(), count);
-    add_sentence(
-        sentences,
-        quorum_needs_each_node(cluster, group)
-            ? "The quorum needs every master, so each node is replaced by a new one, and its shards move there first."
-            : restart(kept) +
-                  ", one at a time, each in place with its own data if its agent has room for it to grow. "
-                  "Otherwise a new node replaces it, and its shards move there first.");
+  if (!course.restarted.empty()) {
+    add_sentence(sentences,
+                 restart(course.restarted.size()) +
+                     ", one at a time, each in place with its own data if its agent has room for it to grow. "
+                     "Otherwise a new node replaces it, and its shards move there first.");
     add_sentence(sentences, kRestartWaits);
   }
-  for (std::string& sentence : of_count(group.count(), count)) sentences.push_back(std::move(sentence));
+  if (!course.replaced.empty()) {
+    add_sentence(
+        sentences,
+        quorum_needs_each_node(change.cluster, group) && !request.has_placement()
+            ? "The quorum needs every master, so each node is replaced by a new one, and its shards move there first."
+            : fmt::format("Nodes that are replaced, one at a time: {}. A new node joins first, and takes the shards.",
+                          course.replaced.size()));
+  } else if (request.has_placement()) {
+    add_sentence(sentences, "All nodes fit the new placement already, so none is replaced.");
+  }
+  if (request.count() != 0) std::ranges::move(of_count(group.count(), request.count()), std::back_inserter(sentences));
   return sentences;
 }
 
-Sentences of(const state::Cluster& cluster, const model::RestartCluster& request) {
-  if (const state::Node* node = request.has_node() ? state::find_node(cluster, request.node()) : nullptr)
-    return told(restart(1) + " with its own data; " + meanwhile(cluster, node->group(), nullptr), kRestartWaits);
-  Sentences sentences = request.full() ? all_at_once(nodes_of(cluster)) : rolling(cluster, request.group());
+Sentences of(const JudgedChange& change, const model::RestartCluster& request) {
+  Sentences sentences = restart_sentences(change);
   if (!request.has_authority()) return sentences;
   add_sentence(
       sentences,
@@ -177,11 +150,11 @@ Sentences obstacles(const state::Cluster& cluster, const model::UpgradeCluster& 
   return found;
 }
 
-Sentences of(const state::Cluster& cluster, const model::UpgradeCluster& request, const Observation* seen) {
+Sentences of(const JudgedChange& change, const model::UpgradeCluster& request) {
+  const state::Cluster& cluster = change.cluster;
   const model::UpgradePath path = model::upgrade_path(cluster.spec().version(), request.version());
-  if (path.kind == model::UpgradeKind::kRefused) return {};
-  Sentences sentences =
-      path.kind == model::UpgradeKind::kRolling ? rolling(cluster, {}, seen) : all_at_once(nodes_of(cluster));
+  Sentences sentences = restart_sentences(change);
+  if (path.kind == model::UpgradeKind::kRefused) return sentences;  // the way back from one that has not begun
   sentences.insert(sentences.begin(), fmt::format("{} becomes {}: {}.", model::engine_title(cluster.spec().version()),
                                                   request.version(), path.why));
   for (const model::Plugin& plugin : cluster.spec().plugins()) {
@@ -189,7 +162,7 @@ Sentences of(const state::Cluster& cluster, const model::UpgradeCluster& request
     sentences.push_back(fmt::format("Plugin {} is part of Elasticsearch {} and is no longer installed.", plugin.name(),
                                     request.version()));
   }
-  for (std::string& sentence : obstacles(cluster, request, seen)) sentences.push_back(std::move(sentence));
+  for (std::string& sentence : obstacles(cluster, request, change.seen)) sentences.push_back(std::move(sentence));
   if (request.repository().empty()) {
     add_sentence(sentences, "No snapshot is taken: specify a repository to take one.");
   } else {
@@ -215,8 +188,6 @@ Sentences of(const state::Cluster& cluster, const model::SetReplicas& request) {
         sentences,
         "Without replicas each shard is on one node only: it is unavailable while that node restarts, and if the node "
         "is lost the data is lost.");
-    add_sentence(sentences,
-                 "Every restart of a node with data will then wait, since it would stop the last copy of a shard.");
   } else if (request.replicas() + 1 > data) {
     add_sentence(sentences, data == 1 ? "A single node can hold no replica, so the cluster stays yellow."
                                       : fmt::format("{} can hold {} of them only, so the cluster stays yellow.",
@@ -395,8 +366,8 @@ Sentences of(const state::Cluster& cluster, const model::MoveCluster& request) {
   return sentences;
 }
 
-Sentences of(const state::Cluster& cluster, const model::SetSecurity& request) {
-  Sentences sentences = all_at_once(nodes_of(cluster));
+Sentences of(const JudgedChange& change, const model::SetSecurity& request) {
+  Sentences sentences = restart_sentences(change);
   add_sentence(sentences, request.enabled() ? "Afterwards clients need https, the cluster's CA certificate and a user."
                                             : "Afterwards the nodes answer anyone who reaches them, over plain HTTP.");
   return sentences;
@@ -479,31 +450,32 @@ Sentences of_companion(const model::NodeGroup& before, const model::Request& req
   return sentences;
 }
 
-Sentences of_active(model::ActiveKind kind, const state::Cluster& cluster, const model::Request& request,
-                    const Observation* seen) {
+Sentences of_active(model::ActiveKind kind, const JudgedChange& change) {
+  const auto& [cluster, request, course, interruption, seen] = change;
   using Kind = model::ActiveKind;
   if (const auto* group = state::companion_of(cluster, request)) return of_companion(*group, request);
   switch (kind) {
     case Kind::kSetCompanion: return of_companion({}, request);
     case Kind::kScale: return of_count(group_of(cluster, request.scale().group()).count(), request.scale().count());
-    case Kind::kResize: return of(cluster, request.resize());
-    case Kind::kRestart: return of(cluster, request.restart());
-    case Kind::kUpgrade: return of(cluster, request.upgrade(), seen);
-    case Kind::kConfigure: return rolling(cluster, request.configure().group());
+    case Kind::kResize: return of(change, request.resize());
+    case Kind::kRestart: return of(change, request.restart());
+    case Kind::kUpgrade: return of(change, request.upgrade());
+    case Kind::kConfigure:
     case Kind::kInstallPlugin:
-    case Kind::kRemovePlugin: return rolling(cluster);
+    case Kind::kRemovePlugin: return restart_sentences(change);
     case Kind::kKeystore:
-      if (!state::has_same_keys(cluster.spec().keystore(), request.keystore().keystore())) return rolling(cluster);
+      if (!course.restarted.empty()) return restart_sentences(change);
       return told("The nodes reload their keystores; none restarts.");
     case Kind::kProxies: return of(cluster, request.proxies());
     case Kind::kInstallKibana: return told("1 node of Kibana starts; no Elasticsearch node restarts.");
-    case Kind::kSecurity: return of(cluster, request.security());
+    case Kind::kSecurity: return of(change, request.security());
     case Kind::kMove: return of(cluster, request.move());
     case Kind::kSuspend: return of(cluster, request.suspend(), seen);
     case Kind::kDelete: return of(cluster, request.delete_());
     case Kind::kRestoreVolume: return of(cluster, request.restore_kept());
     case Kind::kUndelete: return of(cluster, request.undelete());
     case Kind::kCreate:
+      return told(nodes(course.added) + (course.added == 1 ? " is placed and started." : " are placed and started."));
     case Kind::kResume:
     case Kind::kLabel:
     case Kind::kRemoveCompanion:
@@ -512,30 +484,18 @@ Sentences of_active(model::ActiveKind kind, const state::Cluster& cluster, const
   return {};
 }
 
-/// A release leaves the proxies and the companions of the catalogue.
-bool ends(const model::NodeGroup& group, const model::Request& request) {
-  const bool is_released = request.has_release() && !request.release().detach();
-  return request.has_delete_() || (is_released && !state::is_proxy(group) && !group.has_companion());
-}
-
 }  // namespace
 
-std::vector<std::string> consequences(const state::Cluster* before, const model::Request& request,
-                                      const Observation* seen) {
-  const auto with_warnings = [&](Sentences sentences) {
-    for (const std::string& warning : memory_warnings(before, request)) add_sentence(sentences, warning);
-    if (before == nullptr) return sentences;
-    for (const std::string& warning : loss_warnings(*before, request, seen)) add_sentence(sentences, warning);
+std::vector<std::string> consequences(const JudgedChange& change) {
+  const state::Cluster& cluster = change.cluster;
+  const model::Request& request = change.request;
+  if (const auto kind = model::active_kind_of(request)) {
+    Sentences sentences = of_active(*kind, change);
+    const auto more = std::back_inserter(sentences);
+    std::ranges::move(memory_warnings(request.has_create() ? nullptr : &cluster, request), more);
+    if (!request.has_create()) std::ranges::move(loss_warnings(cluster, request, change.seen), more);
     return sentences;
-  };
-  if (request.has_create()) {
-    std::uint64_t count = 0;
-    for (const model::NodeGroup& group : request.create().spec().node_groups()) count += group.count();
-    return with_warnings(told(nodes(count) + (count == 1 ? " is placed and started." : " are placed and started.")));
   }
-  if (before == nullptr) return {};
-  const state::Cluster& cluster = *before;
-  if (const auto kind = model::active_kind_of(request)) return with_warnings(of_active(*kind, cluster, request, seen));
   if (model::is_about_following(request)) return of_following(cluster, request);
   if (request.has_settings()) return of(cluster, request.settings());
   if (request.has_replicas()) return of(cluster, request.replicas());
@@ -552,44 +512,7 @@ std::vector<std::string> consequences(const state::Cluster* before, const model:
   if (request.has_restore_snapshot()) {
     return told("Indices with the same names must be closed or absent: Elasticsearch does not overwrite open indices.");
   }
-  return {};
-}
-
-bool needs_observation(const state::Cluster& cluster, const model::Request& request) {
-  return request.has_upgrade() || request.has_suspend() || kills_nodes(cluster, request);
-}
-
-NodeChanges node_changes(const state::Cluster* before, const state::Cluster& after, const model::Request& request) {
-  const state::Cluster& old = before == nullptr ? state::Cluster::default_instance() : *before;
-  NodeChanges changes;
-  for (const model::NodeGroup& group : after.spec().node_groups()) {
-    const model::NodeGroup& was = group_of(old, group.name());
-    const std::uint32_t count = ends(group, request) ? 0 : group.count();
-    const std::uint32_t kept = std::min(was.count(), count);
-    changes.added += count - kept;
-    changes.removed += was.count() - kept;
-    const bool is_resized = was.resources().SerializeAsString() != group.resources().SerializeAsString();
-    const bool is_outdated = std::ranges::any_of(after.nodes(), [&](const state::Node& node) {
-      return node.group() == group.name() && !state::runs_as_wanted(after, node);
-    });
-    // An upgrade changes the version only after its checks.
-    const bool is_of_all = !state::is_companion(group) && (request.has_upgrade() || request.restart().full());
-    if (!model::runs_alongside(request) && (is_resized || is_outdated || is_of_all)) changes.restarted += kept;
-  }
-  for (const state::Node& node : after.nodes()) {
-    if (!request.has_move() || !state::is_elsewhere(after, node)) continue;
-    changes.added += after.spec().platform() != old.spec().platform() ? 1U : 0U;
-    changes.removed += state::is_former_proxy(after, node) ? 0U : 1U;
-  }
-  const model::Kept* volume =
-      request.has_restore_kept() ? state::find_kept(old, request.restore_kept().name()) : nullptr;
-  if (volume != nullptr && command::node_that_swaps(old, *volume) != nullptr) changes.restarted = 1;
-  if (request.restart().has_node()) changes.restarted = 1;
-  changes.all_at_once =
-      request.restart().full() || request.has_security() ||
-      (request.has_upgrade() &&
-       model::upgrade_path(old.spec().version(), request.upgrade().version()).kind != model::UpgradeKind::kRolling);
-  return changes;
+  return restart_sentences(change);
 }
 
 }  // namespace esaas::reconcile

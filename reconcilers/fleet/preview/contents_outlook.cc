@@ -42,35 +42,60 @@ void add_rule(const model::LifecycleRule& rule, const std::vector<IndexStage>& s
     told.push_back(fmt::format("Left alone, because {}: {}.", why, listed(names)));
 }
 
-Sentences of_rules(state::Cluster cluster, const model::SetLifecycle& request, const Observation& seen, Time now) {
-  if (request.rules().empty()) return {"No index rolls over, moves or is deleted by a rule any more."};
-  if (seen.asked.uses_in.empty()) return {"It is not known which indices would be deleted: " + seen.why_no_uses};
-  *cluster.mutable_spec()->mutable_lifecycle()->mutable_rules() = request.rules();
+}  // namespace
+
+Sentences lifecycle_changes(state::Cluster cluster, const Observation* seen, Time now, Impact& impact) {
+  const auto& rules = cluster.spec().lifecycle().rules();
+  if (rules.empty()) return {"No index rolls over, moves or is deleted by a rule any more."};
+  const auto moves = [](const model::LifecycleRule& rule) {
+    return rule.has_warm_after_s() || rule.has_cold_after_s();
+  };
+  const auto deletes = [](const model::LifecycleRule& rule) {
+    return rule.has_delete_after_s() || rule.has_total_mib();
+  };
+  if (std::ranges::any_of(rules, moves)) impact.unknown.emplace("data_moved");
+  if (seen == nullptr || seen->asked.uses_in.empty()) {
+    if (std::ranges::any_of(rules, deletes)) impact.doubt_deletions();
+    if (seen == nullptr) return {};
+    if (seen->why_no_uses.empty()) return {"The cluster has not said in time which indices would be deleted."};
+    return {"It is not known which indices would be deleted: " + seen->why_no_uses};
+  }
   // What a merge only delays is deleted all the same.
   cluster.clear_policy_runs();
   cluster.clear_requests();
-  const auto stages = lifecycle_stages(cluster, seen, now);
-  if (!stages) return {stages.error().detail};
+  const auto stages = lifecycle_stages(cluster, *seen, now);
+  if (!stages) {
+    impact.doubt_deletions();
+    return {stages.error().detail};
+  }
+  for (const IndexStage& stage : *stages) {
+    if (stage.deleted_because.empty()) continue;
+    impact.deleted.push_back({"index", stage.index->name});
+    impact.reversible &= stage.rule->has_repository();
+  }
   Sentences told;
   if (std::string rests = why_lifecycle_rests(cluster); !rests.empty()) told.push_back(std::move(rests));
-  for (const model::LifecycleRule& rule : cluster.spec().lifecycle().rules()) add_rule(rule, *stages, told);
-  if (std::ranges::all_of(*stages, [](const IndexStage& stage) { return stage.deleted_because.empty(); }))
-    told.emplace_back("No index is deleted now.");
+  for (const model::LifecycleRule& rule : rules) add_rule(rule, *stages, told);
+  if (impact.deleted.empty()) told.emplace_back("No index is deleted now.");
   return told;
 }
 
-Sentences of_content(const state::Cluster& cluster, const model::ContentItems& wanted, const Observation& seen) {
+Sentences content_changes(const state::Cluster& cluster, const model::ContentItems& wanted, const Observation* seen) {
   Sentences told;
+  Sentences unread;
   for (const model::ContentItem& item : wanted) {
-    std::string drift = content_drift(item, seen).value_or("cannot be read");
+    std::optional<std::string> drift = seen == nullptr ? std::nullopt : content_drift(item, *seen);
     if (const auto* before = model::find_item(cluster.spec().content().items(), item); model::is_file(item))
       drift = before == nullptr ? "is missing" : before->body() == item.body() ? "" : "has another text";
-    if (drift == "is missing") {
+    if (!drift) {
+      unread.push_back(model::title_of(item));
+    } else if (drift == "is missing") {
       told.push_back("Created: " + model::title_of(item) + ".");
-    } else if (!drift.empty()) {
-      told.push_back(fmt::format("Replaced: {}, which {}.", model::title_of(item), drift));
+    } else if (!drift->empty()) {
+      told.push_back(fmt::format("Replaced: {}, which {}.", model::title_of(item), *drift));
     }
   }
+  if (!unread.empty()) told.push_back("Created or replaced: " + listed(unread) + ".");
   for (const model::ContentItem& item : cluster.spec().content().items()) {
     if (model::find_item(wanted, item) != nullptr) continue;
     told.push_back((es::rolls_over(item) ? "No longer declared, but kept: " : "Deleted: ") + model::title_of(item) +
@@ -78,24 +103,16 @@ Sentences of_content(const state::Cluster& cluster, const model::ContentItems& w
   }
   if (!state::has_node_files(cluster.spec()) && std::ranges::any_of(wanted, model::is_file))
     told.emplace_back("For the cluster's first files, its nodes restart one at a time.");
+  if (seen == nullptr) return told;
   told.emplace_back(told.empty() ? "The engine has all of it already."
                                  : "Templates shape only indices that are created later.");
   return told;
 }
 
-}  // namespace
-
-Questions questions_about(const state::Cluster& cluster, const model::Request& request) {
-  Questions questions;
+Questions questions_about(const state::Cluster& cluster, const model::Request& request, Questions questions) {
   if (request.has_lifecycle()) questions.uses_in = cluster.spec().version();
   for (const model::ContentItem& item : request.content().items()) questions.definitions.push_back(es::path_of(item));
   return questions;
-}
-
-Sentences consequences_for_contents(const state::Cluster& cluster, const model::Request& request,
-                                    const Observation& seen, Time now) {
-  return request.has_lifecycle() ? of_rules(cluster, request.lifecycle(), seen, now)
-                                 : of_content(cluster, request.content().items(), seen);
 }
 
 std::optional<std::string> content_drift(const model::ContentItem& item, const Observation& seen) {

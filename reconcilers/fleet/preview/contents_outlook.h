@@ -6,15 +6,18 @@
 
 #include "core/model/content.h"
 #include "reconcilers/clusters/policies/lifecycle_stages.h"
+#include "reconcilers/fleet/preview/impact.h"
 
 namespace esaas::reconcile {
 
-/// What a request for rules or content has to know of the cluster.
-Questions questions_about(const state::Cluster& cluster, const model::Request& request);
+/// Adds what a request for rules or content has to know of the cluster.
+Questions questions_about(const state::Cluster& cluster, const model::Request& request, Questions questions = {});
 
-/// Sentences. Every index that the rules would delete at once is named. Precondition: it is such a request.
-std::vector<std::string> consequences_for_contents(const state::Cluster& cluster, const model::Request& request,
-                                                   const Observation& seen, Time now);
+/// Of the rules that `cluster` has. Every index that they would delete at once is named, and added to `impact`.
+/// `seen` may be null, here and below.
+std::vector<std::string> lifecycle_changes(state::Cluster cluster, const Observation* seen, Time now, Impact& impact);
+std::vector<std::string> content_changes(const state::Cluster& cluster, const model::ContentItems& wanted,
+                                         const Observation* seen);
 
 /// How the engine differs from the item, as a phrase; empty: not at all; nothing: it has not told.
 std::optional<std::string> content_drift(const model::ContentItem& item, const Observation& seen);

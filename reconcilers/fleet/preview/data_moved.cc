@@ -76,6 +76,36 @@ std::optional<std::uint64_t> kept_by_all(const state::Cluster& cluster, const Ob
   return bytes;
 }
 
+/// By index: the copies of its shards that are on some node.
+std::map<std::string_view, std::uint64_t> placed_copies(const Observation& seen) {
+  std::map<std::string_view, std::uint64_t> placed;
+  for (const ShardCopy& copy : seen.shards) {
+    if (!copy.node.empty()) ++placed[copy.index];
+  }
+  return placed;
+}
+
+std::map<std::string_view, std::uint64_t> bytes_by_index(const Observation& seen) {
+  std::map<std::string_view, std::uint64_t> kept;
+  for (const NodeStore& store : seen.stores) {
+    for (const auto& [index, bytes] : store.indices) kept[index] += bytes;
+  }
+  return kept;
+}
+
+/// Of the replicas that have no node now, and get one with so many data nodes.
+std::uint64_t bytes_of_missing_copies(const Observation& seen, std::uint64_t data_nodes) {
+  auto placed = placed_copies(seen);
+  auto kept = bytes_by_index(seen);
+  std::uint64_t bytes = 0;
+  for (const IndexInfo& index : seen.indices) {
+    const std::uint64_t before = placed[index.name];
+    const std::uint64_t after = index.shards * std::min(std::uint64_t{index.replicas} + 1, data_nodes);
+    if (after > before) bytes += share(kept[index.name], after - before, before);
+  }
+  return bytes;
+}
+
 /// Of a change of a group's size or count.
 class GroupChange {
  public:
@@ -93,12 +123,14 @@ class GroupChange {
     if (after > group_.count()) grow(after - group_.count());
   }
 
-  void size(const model::Resources& change) {
+  void size(const model::Resources& change, const std::set<std::string>& replaced) {
     const model::Resources after = with(change);
     for (const Node& node : cluster_.nodes()) {
-      if (node.group() != group_.name() || node.removing() || equal(node.resources(), after)) continue;
+      if (node.group() != group_.name() || node.removing()) continue;
+      const bool is_replaced = replaced.contains(node.name());
+      if (!is_replaced && equal(node.resources(), after)) continue;
       if (std::ranges::find(leaving_, &node) != leaving_.end()) continue;
-      add(node, !may_grow(node, after));
+      add(node, is_replaced || !may_grow(node, after));
     }
     tell("A node that is resized in place keeps its data; the data of a replaced node moves to the others first.");
   }
@@ -129,7 +161,7 @@ class GroupChange {
     }
     const auto all = kept_by_all(cluster_, seen_, moved_.unknown);
     if (!all) return;
-    const std::uint64_t sent = share(*all, added, after);
+    const std::uint64_t sent = share(*all + bytes_of_missing_copies(seen_, after), added, after);
     moved_.least += sent;
     moved_.most += sent;
     moved_.estimated = true;
@@ -150,37 +182,23 @@ class GroupChange {
 };
 
 DataMoved of(const state::Cluster& cluster, const model::ScaleNodeGroup& request, const Observation& seen) {
-  const model::NodeGroup* group = state::find_group(cluster.spec(), request.group());
+  model::NodeGroup added = request.add();
+  added.clear_count();
+  const model::NodeGroup* group = request.has_add() ? &added : state::find_group(cluster.spec(), request.group());
   if (group == nullptr) return unknown("there is no group " + request.group());
   GroupChange change(cluster, *group, seen);
   change.count(request.count());
   return std::move(change).result();
 }
 
-DataMoved of(const state::Cluster& cluster, const model::ResizeNodeGroup& request, const Observation& seen) {
+DataMoved of(const state::Cluster& cluster, const model::ResizeNodeGroup& request, const Observation& seen,
+             const std::set<std::string>& replaced) {
   const model::NodeGroup* group = state::find_group(cluster.spec(), request.group());
   if (group == nullptr) return unknown("there is no group " + request.group());
   GroupChange change(cluster, *group, seen);
   if (request.count() != 0) change.count(request.count());
-  if (request.has_resources()) change.size(request.resources());
+  if (request.has_resources() || !replaced.empty()) change.size(request.resources(), replaced);
   return std::move(change).result();
-}
-
-/// By index: the copies of its shards that are on some node.
-std::map<std::string_view, std::uint64_t> placed_copies(const Observation& seen) {
-  std::map<std::string_view, std::uint64_t> placed;
-  for (const ShardCopy& copy : seen.shards) {
-    if (!copy.node.empty()) ++placed[copy.index];
-  }
-  return placed;
-}
-
-std::map<std::string_view, std::uint64_t> bytes_by_index(const Observation& seen) {
-  std::map<std::string_view, std::uint64_t> kept;
-  for (const NodeStore& store : seen.stores) {
-    for (const auto& [index, bytes] : store.indices) kept[index] += bytes;
-  }
-  return kept;
 }
 
 DataMoved of(const model::SetReplicas& request, const Observation& seen) {
@@ -200,10 +218,11 @@ DataMoved of(const model::SetReplicas& request, const Observation& seen) {
     const std::uint64_t bytes = kept[index.name];
     const std::uint64_t before = placed[index.name];
     const std::uint64_t after = index.shards * std::min(std::uint64_t{request.replicas()} + 1, copies_max);
-    if (after > before) moved.most += share(bytes, after - before, before);
+    if (after > before) moved.least += share(bytes, after - before, before);
     if (after < before) moved.dropped += share(bytes, before - after, before);
   }
-  moved.least = moved.most;
+  // The copies that remain may be spread unevenly, and the engine then rebalances them.
+  moved.most = moved.least + (request.replicas() + 1 < copies_max ? moved.dropped : 0);
   return moved;
 }
 
@@ -230,7 +249,8 @@ bool moves_what_nodes_keep(const model::Request& request) {
 }
 
 std::optional<DataMoved> data_moved(const state::Cluster& cluster, const model::Request& request,
-                                    const Observation* seen, const std::string& why_unseen) {
+                                    const Observation* seen, const std::string& why_unseen,
+                                    const std::set<std::string>& replaced) {
   if (request.has_set_companion() || state::companion_of(cluster, request) != nullptr) return std::nullopt;
   const bool is_about_nodes =
       model::active_kind_of(request).has_value() && !request.has_create() && !request.has_label();
@@ -241,7 +261,7 @@ std::optional<DataMoved> data_moved(const state::Cluster& cluster, const model::
   if (seen == nullptr) return unknown(why_unseen);
   if (!seen->asked.stores) return unknown("the nodes did not report their data size");
   if (request.has_scale()) return of(cluster, request.scale(), *seen);
-  if (request.has_resize()) return of(cluster, request.resize(), *seen);
+  if (request.has_resize()) return of(cluster, request.resize(), *seen, replaced);
   if (request.has_move()) return of(cluster, request.move(), *seen);
   if (request.has_replicas()) return of(request.replicas(), *seen);
   if (request.delete_().keep_s() > 0) return nothing("The volumes keep their data until the time to undelete is over.");

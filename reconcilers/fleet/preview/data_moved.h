@@ -13,6 +13,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <set>
 #include <string>
 
 #include "core/base/units.h"
@@ -38,9 +39,10 @@ bool moves_what_nodes_keep(const model::Request& request);
 
 /// Nothing for a change that is none of data. `seen` is null when Elasticsearch did not answer, and `why_unseen` a
 /// sentence's end that says so ("no node of cluster search answers"). Nothing is checked: what would be refused has
-/// figures all the same.
+/// figures all the same. `replaced` are the nodes that are known not to stay where they are.
 std::optional<DataMoved> data_moved(const state::Cluster& cluster, const model::Request& request,
-                                    const Observation* seen, const std::string& why_unseen);
+                                    const Observation* seen, const std::string& why_unseen,
+                                    const std::set<std::string>& replaced = {});
 
 /// One sentence for a person, sizes with their units.
 std::string sentence_of(const DataMoved& moved);

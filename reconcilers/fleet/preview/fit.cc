@@ -44,6 +44,7 @@ struct Outcome {
   std::uint32_t needing = 0;
   int group = -1;  ///< the first that lacks room
   GroupFit lack = {};
+  std::vector<std::string> replaced = {};
 };
 
 class Search {
@@ -57,7 +58,8 @@ class Search {
     for (int index = 0; index < cluster.spec().node_groups_size(); ++index) {
       const GroupFit fit = trial.fill(cluster, cluster.spec().node_groups(index), has_single_copies_);
       outcome.needing += fit.needing;
-      if (fit.waiting > 0) return {outcome.needing, index, fit};
+      std::ranges::copy(fit.replaced, std::back_inserter(outcome.replaced));
+      if (fit.waiting > 0) return {outcome.needing, index, fit, outcome.replaced};
     }
     return outcome;
   }
@@ -148,10 +150,16 @@ std::string room_for(std::uint32_t count) {
 
 }  // namespace
 
+Fit unknown_fit(const std::string& why) {
+  return {.text = "It is not known whether it fits: " + why + ".", .is_known = false};
+}
+
 bool needs_room(const state::Cluster* before, const state::Cluster& after) {
   if (after.phase() != state::CLUSTER_PHASE_RUNNING) return false;
   if (before == nullptr || before->phase() != state::CLUSTER_PHASE_RUNNING) return true;
   if (before->spec().platform() != after.spec().platform()) return true;
+  if (std::ranges::any_of(after.nodes(), [](const state::Node& node) { return node.place().has_outdated(); }))
+    return true;
   return std::ranges::any_of(after.spec().node_groups(), [&](const model::NodeGroup& group) {
     const model::NodeGroup* was = state::find_group(before->spec(), group.name());
     return was == nullptr || was->count() != group.count() || !model::equal(was->resources(), group.resources());
@@ -161,14 +169,16 @@ bool needs_room(const state::Cluster* before, const state::Cluster& after) {
 Fit fit_of(const OfferSet& room, const state::Cluster& after, bool has_single_copies, Time now) {
   const Search search(room, after, has_single_copies, now);
   const Outcome outcome = search.attempt(after);
-  if (outcome.group < 0) return {.text = room_for(outcome.needing), .takes_room = outcome.needing > 0};
+  if (outcome.group < 0)
+    return {.text = room_for(outcome.needing), .takes_room = outcome.needing > 0, .replaced = outcome.replaced};
   const model::NodeGroup& group = after.spec().node_groups(outcome.group);
   Fit fit{.fits = false,
           .text = fmt::format("It does not fit: {} of group {} would wait for room. {}",
                               count_of_nodes(outcome.lack.waiting), group.name(), why_no_room(outcome.lack)),
           .group = group.name(),
           .count = search.nearest_count(outcome.group),
-          .resources = search.nearest_size(outcome.group)};
+          .resources = search.nearest_size(outcome.group),
+          .replaced = outcome.replaced};
   if (fit.count) fit.text += fmt::format(" The group would fit with {}.", count_of_nodes(*fit.count));
   if (fit.resources) fit.text += fmt::format(" It would fit with {} for each node.", model::text_of(*fit.resources));
   return fit;

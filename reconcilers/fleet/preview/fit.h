@@ -18,7 +18,12 @@ struct Fit {
   std::optional<std::uint32_t> count = {};         ///< the most nodes of the wanted size with which the change fits
   std::optional<model::Resources> resources = {};  ///< the nearest size with which the wanted number fits
   bool takes_room = false;                         ///< it fits, and some node needs more of an agent
+  bool is_known = true;
+  std::vector<std::string> replaced = {};  ///< nodes that cannot get their new size where they are
 };
+
+/// `why` is a clause.
+Fit unknown_fit(const std::string& why);
 
 inline constexpr std::string_view kNeedsNoRoom = "It needs no more room on the agents.";
 

@@ -176,11 +176,14 @@ GroupFit FitTrial::fill(state::Cluster& cluster, const model::NodeGroup& group, 
   const bool restarts = !quorum_needs_each_node(cluster, group) && !(state::holds_data(group) && has_single_copies);
   is_full = false;
   for (state::Node* node : members) {
-    const bool is_elsewhere = state::is_elsewhere(cluster, *node);
+    const bool is_elsewhere = state::is_elsewhere(cluster, *node) || node->place().has_outdated();
     if (!state::has_place(*node) || (equal(node->resources(), group.resources()) && !is_elsewhere)) continue;
     // One after the other: those behind a node that waits do not begin.
     const bool may = !is_full && restarts && !is_elsewhere && may_grow(*node, group.resources());
-    is_full = is_full || !((may && take_where_it_is(node->place(), group.resources())) || move(cluster, *node, fit));
+    if (!may || !take_where_it_is(node->place(), group.resources())) {
+      fit.replaced.push_back(node->name());
+      is_full = is_full || !move(cluster, *node, fit);
+    }
     note(!is_full);
   }
   return fit;

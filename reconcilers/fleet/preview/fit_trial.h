@@ -19,6 +19,7 @@ struct GroupFit {
   std::uint32_t waiting = 0;  ///< of them, those that find none
   /// The most that is free on any agent that the first of those may use. Nothing: it may use none.
   std::optional<Quantities> most_free = {};
+  std::vector<std::string> replaced = {};
 };
 
 /// Then none of them can restart to grow.

@@ -16,21 +16,6 @@ constexpr int kNamesCheckedMax = 8;
 
 }  // namespace
 
-bool has_single_copies(const Observation& seen) {
-  const auto is_single = [](const IndexInfo& index) { return index.open && index.replicas == 0; };
-  return std::ranges::any_of(seen.indices, is_single) || (seen.health.data_nodes() == 1 && !seen.indices.empty());
-}
-
-state::Cluster with_size_of(const model::Request& request, state::Cluster cluster) {
-  for (model::NodeGroup& group : *cluster.mutable_spec()->mutable_node_groups()) {
-    if (group.name() == request.scale().group()) group.set_count(request.scale().count());
-    if (group.name() != request.resize().group()) continue;
-    if (request.resize().count() != 0) group.set_count(request.resize().count());
-    group.mutable_resources()->MergeFrom(request.resize().resources());
-  }
-  return cluster;
-}
-
 bool is_of_plugins(const Error& refusal) { return refusal.rule.starts_with("plugin_"); }
 
 Error with_other_obstacles(Error refusal, const state::Cluster& cluster, const std::string& target,
@@ -41,13 +26,14 @@ Error with_other_obstacles(Error refusal, const state::Cluster& cluster, const s
   return refusal;
 }
 
-RestoreOutlook outlook_of(const model::RestoreSnapshot& wanted, const Observation& seen) {
-  const auto snapshot = std::ranges::find(seen.snapshots, wanted.snapshot(), &SnapshotInfo::name);
-  if (snapshot == seen.snapshots.end() || snapshot->state == "MISSING")
-    return {.lacks = "repository " + wanted.repository() + " has no snapshot " + wanted.snapshot()};
+std::optional<RestoreOutlook> outlook_of(const model::RestoreSnapshot& wanted, const Observation* seen) {
+  if (seen == nullptr || seen->asked.snapshots.empty()) return std::nullopt;
+  const auto snapshot = std::ranges::find(seen->snapshots, wanted.snapshot(), &SnapshotInfo::name);
+  if (snapshot == seen->snapshots.end() || snapshot->state == "MISSING")
+    return RestoreOutlook{.lacks = "repository " + wanted.repository() + " has no snapshot " + wanted.snapshot()};
   std::vector<std::string> names{"*"};
   if (!wanted.indices().empty()) names.assign(wanted.indices().begin(), wanted.indices().end());
-  RestoreOutlook outlook;
+  RestoreOutlook outlook{.is_complete = wanted.indices_size() <= kNamesCheckedMax};
   for (const std::string& name : names | std::views::take(kNamesCheckedMax)) {
     const IndexPatterns pattern(name);
     const IndexPatterns of_data_stream(".ds-" + name + "-*");
@@ -56,10 +42,11 @@ RestoreOutlook outlook_of(const model::RestoreSnapshot& wanted, const Observatio
       const bool is_of_stream = of_data_stream.match(index);
       if (!is_of_stream && !pattern.match(index)) continue;
       is_there = true;
-      const auto here = std::ranges::lower_bound(seen.indices, index, {}, &IndexInfo::name);
+      const auto here = std::ranges::lower_bound(seen->indices, index, {}, &IndexInfo::name);
+      if (here == seen->indices.end() || here->name != index) continue;
+      if (!here->open) outlook.closed.insert(index);
       // Open indices with a dot may be left out.
-      if (here != seen.indices.end() && here->name == index && here->open && (is_of_stream || !index.starts_with('.')))
-        outlook.open = index;
+      if (here->open && (is_of_stream || !index.starts_with('.'))) outlook.open = index;
     }
     if (!is_there) outlook.lacks = "snapshot " + wanted.snapshot() + " has no index " + name;
   }

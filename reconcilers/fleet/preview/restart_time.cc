@@ -7,16 +7,6 @@
 namespace esaas::reconcile {
 namespace {
 
-/// As long as at the last restart. Before that: old engines copy every file that differs, and later ones replay writes.
-Duration recovery_of_one(const state::Cluster& cluster, const model::NodeGroup& group) {
-  if (!state::holds_data(group)) return {};
-  if (const auto measured = cluster.transfers().restart_recovery_s(); measured != 0)
-    return std::chrono::seconds{measured};
-  const std::uint64_t part = can::kRecoverByReplay.contains(cluster.spec().version()) ? 20 : 1;
-  return std::chrono::floor<std::chrono::minutes>(
-      state::time_to_move(cluster, assumed_bytes_on(group.resources()) / part));
-}
-
 /// How many nodes of the group the request restarts, one after another.
 std::uint32_t restarts_in(const state::Cluster& cluster, const model::NodeGroup& group, const model::Request& request) {
   if (request.restart().has_node()) {
@@ -31,6 +21,16 @@ std::uint32_t restarts_in(const state::Cluster& cluster, const model::NodeGroup&
 }
 
 }  // namespace
+
+/// As long as at the last restart. Before that: old engines copy every file that differs, and later ones replay writes.
+Duration recovery_of_one(const state::Cluster& cluster, const model::NodeGroup& group) {
+  if (!state::holds_data(group)) return {};
+  if (const auto measured = cluster.transfers().restart_recovery_s(); measured != 0)
+    return std::chrono::seconds{measured};
+  const std::uint64_t part = can::kRecoverByReplay.contains(cluster.spec().version()) ? 20 : 1;
+  return std::chrono::floor<std::chrono::minutes>(
+      state::time_to_move(cluster, assumed_bytes_on(group.resources()) / part));
+}
 
 Restarts restarts_of(const state::Cluster& cluster, const model::Request& request) {
   Restarts all;

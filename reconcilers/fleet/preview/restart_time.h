@@ -8,6 +8,13 @@
 
 namespace esaas::reconcile {
 
+inline constexpr Duration kNodeStarts = std::chrono::minutes{2};
+inline constexpr Duration kRequestIsAnswered = std::chrono::seconds{5};
+
+/// Of the shards of one node of the group.
+Duration recovery_of_one(const state::Cluster& cluster, const model::NodeGroup& group);
+
+/// By the request alone: a campaign asks for every waiting cluster in every plan, so it cannot work out a Course.
 struct Restarts {
   std::uint32_t count = 0;  ///< of nodes, one after another
   Duration recovery{};      ///< of all of them

@@ -16,16 +16,16 @@ constexpr int kMasterRequests = 20;
 /// For the log's commits and the proxies' move.
 constexpr Duration kHandover = std::chrono::seconds{1};
 
-bool blocks_writes(const state::Cluster& cluster, const model::Request& request) {
+}  // namespace
+
+bool switch_blocks_writes(const state::Cluster& cluster, const model::Request& request) {
   if (request.has_copy()) return !request.copy().standby() && !model::is_url(request.copy().source());
   return request.has_switch_over() && !request.switch_over().force() && state::leads_to_source(cluster);
 }
 
-}  // namespace
-
 std::vector<std::string> write_block_outlook(const state::Cluster& cluster, const model::Request& request,
                                              const copy::Meter* meter) {
-  if (!blocks_writes(cluster, request)) return {};
+  if (!switch_blocks_writes(cluster, request)) return {};
   std::string estimate = "The write block can be estimated only once the copy follows as a standby.";
   if (meter != nullptr && meter->pass_us >= 0) {
     const Duration pass{meter->pass_us.load()};

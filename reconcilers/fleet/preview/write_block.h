@@ -9,6 +9,8 @@
 
 namespace esaas::reconcile {
 
+bool switch_blocks_writes(const state::Cluster& cluster, const model::Request& request);
+
 /// No sentences if the request blocks no writes. `meter` is that of the cluster's copy, or null.
 std::vector<std::string> write_block_outlook(const state::Cluster& cluster, const model::Request& request,
                                              const copy::Meter* meter);

@@ -9,13 +9,9 @@
 #include "core/model/address.h"
 #include "core/model/capabilities.h"
 #include "core/model/platforms.h"
-#include "core/model/rule_ids.h"
 #include "core/state/fleet_state.h"
 #include "core/state/following.h"
 #include "core/state/node_facts.h"
-#include "core/state/security.h"
-#include "reconcilers/plan/facts/certificates.h"
-#include "reconcilers/plan/requests/policy_requests.h"
 
 namespace esaas::reports {
 namespace {
@@ -89,19 +85,6 @@ void add_open_door(const Setup& setup, const state::Cluster& cluster, std::vecto
                           : "Set up the firewall (isolation.firewall), or copy it to an engine with security."});
 }
 
-void add_worrying_holds(const state::Cluster& cluster, std::vector<Finding>& findings) {
-  for (const state::Hold& hold : cluster.holds()) {
-    const bool is_of_keys = hold.rule() == rule::kCertificatesHaveExpired || hold.rule() == rule::kKeysAreMissing;
-    if (!is_of_keys && hold.rule() != reconcile::kPolicySnapshots && hold.rule() != reconcile::kPolicyDrill) continue;
-    findings.push_back({is_of_keys ? "certificates" : "repositories", cluster.name(), hold.why(),
-                        "esaas why cluster " + cluster.name()});
-  }
-  if (!cluster.spec().security() || state::next_authority_step(cluster) == model::AUTHORITY_STEP_ADD) return;
-  findings.push_back({"certificates", cluster.name(), "The replacement of its certificate authority is not finished.",
-                      "esaas cluster replace-ca " + cluster.name() + " " +
-                          std::string(state::name_of(state::next_authority_step(cluster)))});
-}
-
 }  // namespace
 
 std::string restart_of(const state::Cluster& cluster, const state::Node& node) {
@@ -110,34 +93,20 @@ std::string restart_of(const state::Cluster& cluster, const state::Node& node) {
   return "esaas cluster restart " + cluster.name() + (is_named ? " --group " + node.group() : "");
 }
 
-std::vector<Finding> findings_of(const Setup& setup, const loop::Picture& fleet, const loop::ControllerStatus& status,
-                                 const std::function<bool(const std::string&)>& has_firewall) {
-  std::vector<Finding> findings;
-  for (const loop::PlatformState& platform : status.platforms) {
-    if (platform.connected || platform.name == model::kMesos) continue;
-    findings.push_back({"kubernetes", "", "Platform " + platform.name + " is not connected. " + platform.problem,
-                        "Check kubernetes.kubeconfig, and the role of the controller's account."});
-  }
-  const bool has_mesos = status.platforms.empty() || status.platforms.front().name == model::kMesos;
-  if (has_mesos && !status.mesos_connected) {
-    findings.push_back({"mesos", "", "The controller is not subscribed to a master: " + status.mesos_problem + ".",
-                        "Check mesos.master and the credentials. The controller's log has the master's answer."});
-  }
-  if (!status.log_writable) {
-    findings.push_back({"log", "", "Changes are refused, because the log cannot be written.",
-                        "Free some space on the disk of data_dir."});
-  }
-  const bool confines = setup.isolation.confines(*fleet.head);
-  if (has_mesos && !confines) findings.push_back(confinement_is_off(setup));
+void add_setup_findings(const Setup& setup, const loop::Picture& fleet, bool has_mesos,
+                        const std::function<bool(const std::string&)>& has_firewall, std::vector<Finding>& findings) {
+  if (has_mesos && !setup.isolation.confines(*fleet.head)) findings.push_back(confinement_is_off(setup));
   if (setup.isolation.firewall) add_silent_firewalls(fleet, has_firewall, findings);
   findings.insert(findings.end(), setup.findings.begin(), setup.findings.end());
+}
+
+void add_cluster_findings(const Setup& setup, const loop::Picture& fleet, std::vector<Finding>& findings) {
+  const bool confines = setup.isolation.confines(*fleet.head);
   for (const auto& cluster : fleet.clusters) {
     if (confines) add_unconfined(*cluster, setup.isolation.firewall, findings);
     add_refused_settings(*cluster, findings);
-    add_worrying_holds(*cluster, findings);
     if (!setup.isolation.firewall) add_open_door(setup, *cluster, findings);
   }
-  return findings;
 }
 
 }  // namespace esaas::reports

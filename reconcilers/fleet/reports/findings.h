@@ -1,5 +1,5 @@
 #pragma once
-// What `esaas doctor` finds wrong with an installation. Pure.
+// What is unsafe in an installation's set-up. Each finding becomes a condition of the type unsafe_setup. Pure.
 
 #include <functional>
 #include <optional>
@@ -34,7 +34,8 @@ struct Setup {
 std::string restart_of(const state::Cluster& cluster, const state::Node& node);
 
 /// `has_firewall` tells whether the agent at an address keeps its rules current.
-std::vector<Finding> findings_of(const Setup& setup, const loop::Picture& fleet, const loop::ControllerStatus& status,
-                                 const std::function<bool(const std::string&)>& has_firewall);
+void add_setup_findings(const Setup& setup, const loop::Picture& fleet, bool has_mesos,
+                        const std::function<bool(const std::string&)>& has_firewall, std::vector<Finding>& findings);
+void add_cluster_findings(const Setup& setup, const loop::Picture& fleet, std::vector<Finding>& findings);
 
 }  // namespace esaas::reports

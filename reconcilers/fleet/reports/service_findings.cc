@@ -19,7 +19,6 @@ using loop::AgentSetup;
 
 /// The header Date has whole seconds, and an answer takes its time.
 constexpr Duration kClockSkewMax = std::chrono::seconds{10};
-constexpr Duration kCertificateNotice = std::chrono::days{30};
 
 struct AgentCheck {
   const char* check;
@@ -135,14 +134,6 @@ void add_task_findings(const loop::Picture& fleet, const loop::Survey& survey, s
                           reconcile::listed(std::vector(unlisted.begin(), unlisted.end())) +
                           " as active, so the limits of the tasks there are not known.",
                       "Check those agents, and that the controller may ask the master for its agents."});
-}
-
-void add_certificate_finding(const Setup& setup, Time now, std::vector<Finding>& findings) {
-  if (!setup.certificate_expires_at || now + kCertificateNotice < *setup.certificate_expires_at) return;
-  findings.push_back(
-      {"certificates", "",
-       "The certificate of the API is valid only until " + to_rfc3339(*setup.certificate_expires_at) + ".",
-       "Renew http.tls.certificate_file, and restart the controller."});
 }
 
 }  // namespace esaas::reports

@@ -1,5 +1,5 @@
 #pragma once
-// What `esaas doctor` finds in Mesos, and in the certificate of the API. Pure.
+// What is unsafe in the set-up of Mesos. Pure.
 
 #include <vector>
 
@@ -11,5 +11,5 @@ namespace esaas::reports {
 void add_mesos_findings(const Setup& setup, const loop::Survey& survey, std::vector<Finding>& findings);
 /// Of running tasks that the limits of their agents do not hold, or whose agents were not surveyed.
 void add_task_findings(const loop::Picture& fleet, const loop::Survey& survey, std::vector<Finding>& findings);
-void add_certificate_finding(const Setup& setup, Time now, std::vector<Finding>& findings);
+
 }  // namespace esaas::reports

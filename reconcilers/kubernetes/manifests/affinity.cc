@@ -2,15 +2,14 @@
 
 #include <algorithm>
 #include <boost/json/array.hpp>
-#include <charconv>
 
 #include "core/base/contains.h"
 #include "core/model/constraint_pattern.h"
+#include "core/model/constraint_rules.h"
 #include "core/state/fleet_state.h"
 #include "core/state/node_facts.h"
 #include "core/state/platforms.h"
 #include "reconcilers/kubernetes/manifests/place.h"
-#include "reconcilers/nodes/placement/constraint_rules.h"
 
 namespace esaas::kubernetes {
 namespace {
@@ -45,10 +44,10 @@ class Constraints {
 
   /// Precondition: `rule` is the constraint's.
   [[nodiscard]] Result<json::object> judge(const model::Constraint& constraint,
-                                           const reconcile::ConstraintRule& rule) const {
+                                           const model::ConstraintRule& rule) const {
     const std::string label = label_for(constraint.attribute());
     const re2::RE2 pattern(constraint.value(), model::constraint_pattern_options());
-    reconcile::ConstraintSubject subject{constraint, &pattern, number_in(constraint.value()), {}, 0, 0, {}};
+    model::ConstraintSubject subject{constraint, &pattern, model::number_of(constraint), {}, 0, 0, {}};
     std::map<std::string_view, std::uint32_t> residents;
     for (const auto& [key, machine] : machines_.all()) {
       const auto value = machine.labels.find(label);
@@ -58,7 +57,7 @@ class Constraints {
       const Machine* machine = counts(other) ? machines_.find({}, other.place().hostname()) : nullptr;
       if (machine == nullptr || !machine->labels.contains(label)) continue;
       ++residents[machine->labels.at(label)];
-      if (!subject.of_the_first) subject.of_the_first = machine->labels.at(label);
+      if (!subject.of_the_first && !other.place().has_outdated()) subject.of_the_first = machine->labels.at(label);
     }
     if (!residents.empty())
       subject.least = std::ranges::min_element(residents, {}, [](const auto& one) { return one.second; })->second;
@@ -84,12 +83,6 @@ class Constraints {
   }
 
  private:
-  static std::optional<std::uint32_t> number_in(const std::string& text) {
-    std::uint32_t number = 0;
-    const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
-    return error == std::errc{} && end == text.data() + text.size() ? std::optional(number) : std::nullopt;
-  }
-
   [[nodiscard]] bool is_peer(const Node& other) const {
     return &other != &node_ && other.group() == node_.group() &&
            model::platform_of(other.place()) == owner_.options.name;
@@ -114,7 +107,7 @@ Result<json::array> label_requirements(const Owner& owner, const Node& node, con
   if (group == nullptr || node.has_kept_volume()) return requirements;
   const Constraints constraints(owner, node, machines);
   for (const model::Constraint& constraint : group->constraints()) {
-    const reconcile::ConstraintRule* rule = reconcile::rule_of(constraint.operator_());
+    const model::ConstraintRule* rule = model::rule_of(constraint.operator_());
     if (rule == nullptr || (rule->depends_on_nodes && state::is_transient(node))) continue;
     const Node* earlier = rule->depends_on_nodes && state::is_unscheduled(node) ? constraints.find_earlier() : nullptr;
     if (earlier != nullptr)

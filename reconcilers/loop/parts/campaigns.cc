@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "core/commands/campaigns.h"
+#include "core/commands/define_cluster.h"
 #include "core/events/event.pb.h"
 #include "core/state/campaigns.h"
 #include "reconcilers/fleet/campaigns/downtime.h"
@@ -85,46 +86,39 @@ void Campaigns::advance(const model::Campaign& campaign, Time now) {
 bool Campaigns::start(campaigns::Start step, const command::Caller& caller, Time now) {
   Journal& journal = context_.journal;
   const std::uint64_t step_seq = journal.next_seq();
-  const auto begin = [&] {
-    for (event::Event& event : std::exchange(step.events, {})) {
-      if (journal.next_seq() != step_seq) event.set_cause_seq(step_seq);
-      journal.sequence(std::move(event), now);
-    }
-  };
-  if (step.operations.empty()) {
-    begin();
-    context_.schedule.mark_all();
-    agents_due_ = now;
-  }
-  for (command::SubmitOperation& operation : step.operations) {
-    operation.cause_seq = step_seq;
-    auto events = controller_.decide({operation, caller, {}, {}}, step.events.size(), now);
-    if (!events) {
-      if (step.events.empty()) refuse_rest(operation, events.error(), step_seq, now);
+  std::vector<event::Event> requests;
+  if (!step.operations.empty()) {
+    for (command::SubmitOperation& operation : step.operations) operation.cause_seq = step_seq;
+    auto decided = controller_.decide({command::all_or_none(step.operations), caller, {}, {}}, step.events.size(), now);
+    if (!decided) {
+      // The plan checks only the first operation, so it would try these again for ever.
+      if (step.operations.size() > 1) refuse(step.operations.front(), decided.error(), now);
       return false;
     }
-    if (!step.events.empty())
-      step.events.front().mutable_campaign_step_began()->set_operation(events->front().operation_id());
-    begin();
-    for (event::Event& event : *events) {
-      event.mutable_actor()->set_kind(event::ACTOR_KIND_CONTROLLER);
-      journal.sequence(std::move(event), now);
-    }
-    controller_.changed(operation.cluster, now);
+    requests = std::move(*decided);
+    step.events.front().mutable_campaign_step_began()->set_operation(requests.front().operation_id());
+  }
+  for (event::Event& event : step.events) {
+    if (journal.next_seq() != step_seq) event.set_cause_seq(step_seq);
+    journal.sequence(std::move(event), now);
+  }
+  for (event::Event& event : requests) journal.sequence(std::move(event), now);
+  if (step.operations.empty()) {
+    context_.schedule.mark_all();
+    agents_due_ = now;
+  } else {
+    controller_.changed(step.operations.front().cluster, now);
   }
   return true;
 }
 
-/// An undo of several operations, of which the cluster has taken only some.
-void Campaigns::refuse_rest(const command::SubmitOperation& operation, const Error& error, std::uint64_t step_seq,
-                            Time now) {
+void Campaigns::refuse(const command::SubmitOperation& operation, const Error& error, Time now) {
   const state::FleetState& fleet = context_.journal.state();
   event::Event event =
       command::event_of(*state::find_campaign(fleet.head, operation.campaign), fleet.find_cluster(operation.cluster));
-  event.set_cause_seq(step_seq);
   event.mutable_campaign_step_changed()->set_target(operation.cluster);
   event.mutable_campaign_step_changed()->set_status(model::STEP_STATUS_REFUSED);
-  event.mutable_campaign_step_changed()->set_why("Only a part of the undo was accepted: " + error.detail);
+  event.mutable_campaign_step_changed()->set_why(error.detail);
   context_.journal.sequence(std::move(event), now);
 }
 

@@ -39,7 +39,7 @@ class Campaigns {
   void advance(const model::Campaign& campaign, Time now);
   /// False: the cluster has refused the step after all.
   bool start(campaigns::Start step, const command::Caller& caller, Time now);
-  void refuse_rest(const command::SubmitOperation& operation, const Error& error, std::uint64_t step_seq, Time now);
+  void refuse(const command::SubmitOperation& operation, const Error& error, Time now);
   void advance_agents(Time now);
 
   const PlatformContext context_;

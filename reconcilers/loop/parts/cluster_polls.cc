@@ -12,6 +12,7 @@
 #include "core/base/backoff.h"
 #include "core/commands/define_cluster.h"
 #include "core/commands/set_aside.h"
+#include "core/definition/outcome.h"
 #include "core/events/event.pb.h"
 #include "core/model/address.h"
 #include "core/model/capabilities.h"
@@ -91,6 +92,15 @@ bool is_in_a_wave(const state::Fleet& head, const std::string& cluster) {
     }
   }
   return false;
+}
+
+/// An open operation adds a group that may take the shards of the one that the request shrinks.
+bool adds_data_group(const state::FleetState& state, const state::Cluster& cluster, const model::Request& request) {
+  return std::ranges::any_of(definition::open_operations_of(cluster), [&](const std::string& id) {
+    const state::Operation* open = state.find_operation(id);
+    return open != nullptr && state::holds_data(open->request().scale().add()) &&
+           open->request().scale().group() != request.scale().group();
+  });
 }
 
 }  // namespace
@@ -316,6 +326,8 @@ Result<void> ClusterPolls::check(const command::Command& command, Time now) {
   if (const auto* define = std::get_if<command::DefineCluster>(&command)) {
     for (std::size_t at = 0; at < define->steps.size(); ++at) {
       const auto* step = std::get_if<command::SubmitOperation>(&define->steps[at]);
+      // The shards may go to nodes that are not there yet. The rules of the drain decide then.
+      if (step != nullptr && state::holds_data(step->request.scale().add())) break;
       Result<void> checked = step == nullptr ? Result<void>() : check(*step, now);
       if (!checked) return std::unexpected(command::of_step(std::move(checked).error(), at));
     }
@@ -333,7 +345,7 @@ Result<void> ClusterPolls::check(const command::Command& command, Time now) {
         "scale_checks_max");
   }
   auto refusal = reconcile::refuse_scale_in(*cluster, asked->request, seen->second);
-  if (!refusal) return {};
+  if (!refusal || adds_data_group(journal_.state(), *cluster, asked->request)) return {};
   // An idle cluster is looked at now and then: whoever has mended it is not refused a second time.
   const auto age = std::chrono::floor<std::chrono::seconds>(now - seen->second.observed_at);
   ask_at_once(asked->cluster, now);

@@ -1,7 +1,6 @@
 #include "reconcilers/nodes/placement/group_constraints.h"
 
 #include <algorithm>
-#include <charconv>
 #include <limits>
 
 #include "core/model/constraint_pattern.h"
@@ -9,19 +8,8 @@
 #include "core/state/platforms.h"
 
 namespace esaas::reconcile {
-namespace {
 
 using state::Node;
-
-std::optional<std::uint32_t> number_in(const std::string& text) {
-  std::uint32_t number = 0;
-  const char* end = text.data() + text.size();
-  const auto read = std::from_chars(text.data(), end, number);
-  if (read.ec != std::errc() || read.ptr != end) return std::nullopt;
-  return number;
-}
-
-}  // namespace
 
 AttributeValues& ValuesByAttribute::of(std::string_view attribute) {
   const auto known = values_.find(attribute);
@@ -40,11 +28,11 @@ GroupConstraints::GroupConstraints(const model::NodeGroup* group, const state::C
   for (const model::Constraint& constraint : group->constraints()) {
     One& one = attribute(constraint.attribute(), values).constraints.emplace_back();
     one.constraint = &constraint;
-    one.rule = rule_of(constraint.operator_());
+    one.rule = model::rule_of(constraint.operator_());
     if (model::is_pattern(constraint.operator_())) {
       one.pattern = std::make_unique<re2::RE2>(constraint.value(), model::constraint_pattern_options());
     }
-    one.number = number_in(constraint.value());
+    one.number = model::number_of(constraint);
   }
   if (!attributes_.empty()) learn(cluster, group->name(), values.offers().size());
 }
@@ -66,7 +54,8 @@ void GroupConstraints::learn(const state::Cluster& cluster, std::string_view gro
   for (Attribute& attribute : attributes_) {
     for (const Node& node : cluster.nodes()) {
       if (!has_place(node) || node.group() != group || state::is_elsewhere(cluster, node)) continue;
-      attribute.residents.push_back({node.name(), attribute.values->of_place(node.place())});
+      attribute.residents.push_back(
+          {node.name(), attribute.values->of_place(node.place()), node.place().has_outdated()});
     }
     for (AttributeValues::Id value = 0; value < attribute.values->size(); ++value) {
       attribute.allowed_ever.push_back(weigh_agent(attribute, value));
@@ -109,7 +98,7 @@ void GroupConstraints::weigh(Attribute& attribute, std::string_view replaced) {
   for (const Resident& resident : attribute.residents) {
     if (!replaced.empty() && resident.node == replaced) continue;
     ++here[resident.value];
-    if (!first) first = attribute.values->text(resident.value);
+    if (!first && !resident.is_outdated) first = attribute.values->text(resident.value);
   }
   std::uint32_t least = std::numeric_limits<std::uint32_t>::max();
   std::uint32_t known = 0;

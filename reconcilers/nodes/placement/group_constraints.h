@@ -16,8 +16,8 @@
 #include <string_view>
 #include <vector>
 
+#include "core/model/constraint_rules.h"
 #include "core/state/state.pb.h"
-#include "reconcilers/nodes/placement/constraint_rules.h"
 #include "reconcilers/plan/offers/attribute_values.h"
 #include "reconcilers/plan/offers/offer_set.h"
 
@@ -70,13 +70,14 @@ class GroupConstraints {
  private:
   struct One {
     const model::Constraint* constraint;
-    const ConstraintRule* rule;
+    const model::ConstraintRule* rule;
     std::unique_ptr<re2::RE2> pattern;
     std::optional<std::uint32_t> number;
   };
   struct Resident {
     std::string_view node;
     AttributeValues::Id value;
+    bool is_outdated = false;  ///< it will move, so the others do not gather around it
   };
   /// Constraints on one attribute: they see the same values and are one figure.
   struct Attribute {

@@ -13,6 +13,8 @@ using state::Node;
 
 /// With so many the loss of one leaves a majority of nodes that are spread evenly; more do not make it better.
 constexpr std::uint32_t kZonesEnough = 3;
+/// A group of masters is spread by itself first, because the other groups may be removed.
+constexpr std::uint32_t kWeightInGroup = 1024;
 
 }  // namespace
 
@@ -37,7 +39,8 @@ void ZoneSpread::look_for(const Node& node, const GroupConstraints& constraints)
   for (const Resident& resident : residents_) {
     const bool is_peer = is_master ? view_.is_master_eligible(*resident.node) : resident.node->group() == node.group();
     const bool is_replaced = !node.replaces().empty() && resident.node->name() == node.replaces();
-    if (is_peer && !is_replaced) ++crowds_[resident.zone];
+    if (is_peer && !is_replaced)
+      crowds_[resident.zone] += is_master && resident.node->group() == node.group() ? kWeightInGroup : 1;
   }
   least_ = *std::ranges::min_element(crowds_);
   if (!is_master || masters_wanted_ < 2 || constraints.arranges_by(kZone)) return;

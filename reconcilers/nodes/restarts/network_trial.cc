@@ -92,7 +92,8 @@ class NetworkTrial {
     size.set_mem_mib(64);
     size.set_disk_mib(16);
     const auto& groups = view_.cluster().spec().node_groups();
-    const auto group = std::ranges::find_if(groups, [](const auto& one) { return state::holds_data(one); });
+    const auto group =
+        std::ranges::find_if(groups, [](const auto& one) { return state::holds_data(one) && !one.removed(); });
     auto node = place_temporary_node(view_, draft_, platform, group == groups.end() ? groups[0] : *group, size);
     if (node) return node;
     if (draft_.wait(Timer::ROOM_TO_REHEARSE, platform) >= kProbeRoomPatience) {

@@ -92,7 +92,7 @@ bool is_to_be_tried(const View& view, const model::NodeGroup& group, const model
 std::vector<Trial> trials_of(const View& view, const model::ClusterSpec& after) {
   std::vector<Trial> trials;
   for (const model::NodeGroup& group : after.node_groups()) {
-    if (state::is_companion(group) || group.count() == 0) continue;
+    if (state::is_companion(group)) continue;
     model::LaunchInputs inputs = inputs_of(view, after, group);
     const bool is_planned =
         std::ranges::any_of(trials, [&](const Trial& trial) { return is_same(trial.inputs, inputs); });

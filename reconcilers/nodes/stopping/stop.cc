@@ -25,7 +25,9 @@ bool is_ready(const View& view, Draft& draft, const state::Node& node, Before st
   if (is_judged_on_old_facts(view, draft, step)) return false;
   const state::Node* single = step == Before::kStopOfAll ? nullptr : &node;
   const bool is_repeat = node.task().kill_intended();
-  return (is_repeat || wait_for_guard(view, draft, single)) && wait_for_writes_to_end(view, draft, single, is_repeat);
+  // The kill may have been meant for a stop of all nodes, which needs no guard.
+  const bool was_guarded = is_repeat && (step != Before::kRestart || node.has_restart() || node.has_growth());
+  return (was_guarded || wait_for_guard(view, draft, single)) && wait_for_writes_to_end(view, draft, single, is_repeat);
 }
 
 }  // namespace

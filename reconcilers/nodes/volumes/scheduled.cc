@@ -21,7 +21,7 @@ bool is_still_wanted(const View& view, const Node& node) {
   if (node.create_operation().empty()) return node.kept_volume() == node.place().volume_id();
   const model::NodeGroup* group = state::find_group(view.cluster().spec(), node.group());
   return !node.removing() && !node.has_kept_volume() && !state::is_elsewhere(view.cluster(), node) &&
-         group != nullptr && equal(node.resources(), group->resources());
+         !node.place().has_outdated() && group != nullptr && equal(node.resources(), group->resources());
 }
 
 void withdraw(const View& view, Draft& draft, const Node& node) {

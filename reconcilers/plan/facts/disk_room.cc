@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "core/state/removals.h"
 #include "reconcilers/engines/rest/watermark.h"
 #include "reconcilers/plan/cluster_settings.h"
 
@@ -14,6 +15,7 @@ namespace {
 std::string_view allocation_setting(const state::Cluster& cluster, const Observation& seen, std::string_view key) {
   if (const std::string* value = value_in_force(seen, key)) return *value;
   for (const model::NodeGroup& group : cluster.spec().node_groups()) {
+    if (!state::is_in_use(cluster, group)) continue;
     const auto found = std::ranges::find(group.settings(), key, &model::Setting::key);
     if (state::is_master_eligible(group) && found != group.settings().end()) return found->value();
   }

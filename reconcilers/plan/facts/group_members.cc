@@ -60,7 +60,8 @@ std::vector<const Node*> first_to_leave(const state::Cluster& cluster, const mod
   std::ranges::sort(nodes, {}, [&](const Node* node) {
     return std::tuple(has_place(*node) && !state::is_unscheduled(*node), node->ever_joined(),
                       is_served_by(group, *node), !state::is_elsewhere(cluster, *node), replaced.contains(node->name()),
-                      equal(node->resources(), group.resources()), UINT32_MAX - ordinal_of(node->name()));
+                      !node->place().has_outdated(), equal(node->resources(), group.resources()),
+                      UINT32_MAX - ordinal_of(node->name()));
   });
   nodes.resize(std::min<std::size_t>(nodes.size(), surplus));
   return nodes;

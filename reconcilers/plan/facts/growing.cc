@@ -26,7 +26,7 @@ bool could_grow(const Node& node, const model::Resources& after) {
 }
 
 bool may_grow(const Node& node, const model::Resources& after) {
-  return could_grow(node, after) && !is_refused(node, after);
+  return could_grow(node, after) && !is_refused(node, after) && !node.place().has_outdated();
 }
 
 bool stops_to_grow(const state::Cluster& cluster, const Node& node) {

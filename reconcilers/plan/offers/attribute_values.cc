@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/model/constraint_rules.h"
+
 namespace esaas::reconcile {
 namespace {
 
@@ -11,35 +13,15 @@ std::optional<std::string_view> unless_empty(std::string_view value) {
   return value;
 }
 
-/// What is no attribute in Mesos's sense, of whatever has an address and a fault domain.
-std::optional<std::string_view> built_in(std::string_view name, std::string_view hostname, std::string_view zone,
-                                         std::string_view region, bool& is_built_in) {
-  is_built_in = true;
-  if (name == kHostname || name == kAtHostname) return unless_empty(hostname);
-  if (name == kZone) return unless_empty(zone);
-  if (name == kRegion) return unless_empty(region);
-  is_built_in = false;
-  return std::nullopt;
-}
-
 }  // namespace
 
 std::optional<std::string_view> attribute_of(const Offer& offer, std::string_view name) {
-  bool is_built_in = false;
-  const auto value = built_in(name, offer.hostname, offer.zone, offer.region, is_built_in);
-  if (is_built_in) return value;
+  if (name == kHostname || name == kAtHostname) return unless_empty(offer.hostname);
+  if (name == kZone) return unless_empty(offer.zone);
+  if (name == kRegion) return unless_empty(offer.region);
   const auto found = offer.attributes.find(name);
   if (found == offer.attributes.end()) return std::nullopt;
   return std::string_view(found->second);
-}
-
-std::optional<std::string_view> attribute_of(const model::Place& place, std::string_view name) {
-  bool is_built_in = false;
-  const auto value = built_in(name, place.hostname(), place.zone(), place.region(), is_built_in);
-  if (is_built_in) return value;
-  const auto found = std::ranges::find(place.attributes(), name, &model::Label::key);
-  if (found == place.attributes().end()) return std::nullopt;
-  return std::string_view(found->value());
 }
 
 OfferedValues::OfferedValues(std::string_view attribute, std::span<const Offer> offers,
@@ -72,7 +54,7 @@ AttributeValues::AttributeValues(std::string name, const OfferedValues& offered)
     : name_(std::move(name)), offered_(offered) {}
 
 AttributeValues::Id AttributeValues::of_place(const model::Place& place) {
-  const auto value = attribute_of(place, name_);
+  const auto value = model::value_at(place, name_);
   if (!value) return kAbsent;
   if (const auto id = offered_.find(*value)) return *id;
   const auto known = std::ranges::find(learned_, *value);

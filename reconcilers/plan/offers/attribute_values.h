@@ -23,8 +23,6 @@ inline constexpr std::string_view kRegion = "@region";
 
 /// Nothing when the agent does not have the attribute.
 std::optional<std::string_view> attribute_of(const Offer& offer, std::string_view name);
-/// As the agent had it when the place was chosen.
-std::optional<std::string_view> attribute_of(const model::Place& place, std::string_view name);
 
 /// The values that the offers of a set have: the same for every cluster.
 class OfferedValues {

@@ -160,6 +160,12 @@ Questions questions_for(const state::Cluster& cluster, std::span<const state::Op
       add_question(questions, run.subject().substr(0, run.subject().find('/')), {});
     }
   }
+  const model::Drill& drill = cluster.drill();
+  if (state::is_drill_twin(cluster) && drill.finished_at_us() == 0 && !cluster.repositories().empty() &&
+      cluster.side_operations().empty()) {
+    add_question(questions, drill.repository(), drill.snapshot());
+    questions.uses_in = cluster.spec().version();  // to count what was restored
+  }
   if (questions.nodes) {
     for (const std::string& repository : repositories) {
       if (!asks_for_running_snapshots(questions, repository))

@@ -61,8 +61,14 @@ void PlatformConnections::describe(ControllerStatus& status) const {
                                 .problem = status.mesos_connected ? "" : status.mesos_problem});
   }
   for (const kubernetes::Connection& one : kubernetes_) status.platforms.push_back(one.state());
-  for (PlatformState& one : status.platforms)
-    one.is_default = one.name == config_.controller.settings.platforms.default_name;
+  const model::Platforms& configured = config_.controller.settings.platforms;
+  for (PlatformState& one : status.platforms) {
+    one.is_default = one.name == configured.default_name;
+    one.has_snapshot_folder = configured.has_snapshot_folder(one.name);
+    for (const std::string& other : configured.names()) {
+      if (other != one.name && configured.reach_each_other(one.name, other)) one.reaches.push_back(other);
+    }
+  }
 }
 
 }  // namespace esaas::loop

@@ -7,7 +7,6 @@
 #include <vector>
 
 #include "core/base/result.h"
-#include "reconcilers/fleet/reports/findings.h"
 #include "store/backup/backups.h"
 
 namespace esaas::jobs {
@@ -22,13 +21,6 @@ struct BackupStatus {
   std::uint64_t failed_seq = 0;        ///< of its BackupIntended
   std::string why;
 };
-
-/// What `esaas doctor` says of it.
-inline void add_backup_finding(const BackupStatus& backups, std::vector<reports::Finding>& findings) {
-  if (backups.failed.empty()) return;
-  findings.push_back({"backups", "", "The newest backup of the log has failed: " + backups.why,
-                      "Remove the cause, and run: esaas backup take"});
-}
 
 class BackupService {
  public:

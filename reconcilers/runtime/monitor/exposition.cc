@@ -111,9 +111,42 @@ void Exposition::add_groups(const state::Cluster& cluster, const ClusterReading*
   }
 }
 
-void Exposition::add(const state::Cluster& cluster, const ClusterReading* reading, Time now) {
+void Exposition::add_conditions(const state::Cluster& cluster, const reports::Situation& situation) {
+  reports::ConditionList list;
+  reports::add_cluster_conditions(situation, cluster, list);
+  std::map<std::array<std::string_view, 3>, int> counts;
+  for (const reports::Condition& one : list) {
+    const bool is_hold = one.source_as<state::Hold>() != nullptr;
+    ++counts[{reports::traits_of(one.type).name, reports::name_of(one.severity), is_hold ? one.rule : ""}];
+  }
+  for (const auto& [key, count] : counts) {
+    put("conditions", "What is wrong or waiting", count,
+        {{"type", std::string(key[0])}, {"severity", std::string(key[1])}, {"rule", std::string(key[2])}});
+  }
+}
+
+void Exposition::add_fleet(const reports::Situation& situation) {
+  std::map<std::tuple<reports::ConditionType, reports::Severity, std::string_view>, int> counts;
+  for (const reports::Condition& one : reports::conditions_of(situation))
+    ++counts[{one.type, one.severity, one.subject.kind}];
+  prometheus::MetricFamily& family = families_["esaas_conditions"];
+  family = {"esaas_conditions", "What is wrong or waiting", prometheus::MetricType::Gauge, {}};
+  for (const auto& [key, count] : counts) {
+    const auto& [type, severity, subject] = key;
+    prometheus::ClientMetric& metric = family.metric.emplace_back();
+    metric.label = {{"type", std::string(reports::traits_of(type).name)},
+                    {"severity", std::string(reports::name_of(severity))},
+                    {"subject", std::string(subject)}};
+    metric.gauge.value = count;
+  }
+}
+
+void Exposition::add(const state::Cluster& cluster, const ClusterReading* reading,
+                     const reports::Situation& situation) {
+  const Time now = situation.now;
   cluster_ = {{"cluster", cluster.name()}, {"tenant", cluster.tenant()}};
   add_state(cluster);
+  add_conditions(cluster, situation);
   add_groups(cluster, reading);
   if (reading == nullptr) return;
   put("operations_failed_total", "Operations that failed", static_cast<double>(reading->failed_operations));

@@ -7,6 +7,7 @@
 #include <string>
 #include <string_view>
 
+#include "reconcilers/fleet/reports/conditions.h"
 #include "reconcilers/runtime/monitor/monitor.h"
 
 namespace esaas::monitor {
@@ -14,12 +15,15 @@ namespace esaas::monitor {
 class Exposition {
  public:
   /// `reading` may be null.
-  void add(const state::Cluster& cluster, const ClusterReading* reading, Time now);
+  void add(const state::Cluster& cluster, const ClusterReading* reading, const reports::Situation& situation);
+  /// The counts of all conditions.
+  void add_fleet(const reports::Situation& situation);
   [[nodiscard]] std::string text() &&;
 
  private:
   using Labels = std::vector<prometheus::ClientMetric::Label>;
   void add_state(const state::Cluster& cluster);
+  void add_conditions(const state::Cluster& cluster, const reports::Situation& situation);
   void add_groups(const state::Cluster& cluster, const ClusterReading* reading);
   /// A name that ends in _total is a counter's.
   void put(std::string_view name, std::string_view help, double value, const Labels& labels = {});

@@ -105,7 +105,9 @@ export class Person {
   }
 
   input(label, within = this.area) {
-    return within.getByLabel(this.say(label), { exact: true }).and(this.page.locator("input, select, textarea"));
+    return within
+      .getByLabel(this.say(label), { exact: true })
+      .and(this.page.locator(":is(input, select, textarea):visible"));
   }
 
   press(name, within) {
@@ -120,7 +122,39 @@ export class Person {
   /** From the main navigation through links of the pages. */
   async open(area, ...links) {
     await this.follow(area, this.header);
+    await this.walk(...links);
+  }
+
+  async walk(...links) {
     for (const link of links) await this.follow(link);
+  }
+
+  /** Opens a cluster's configuration with only this section unfolded. */
+  async configure(cluster, section) {
+    await this.open("Clusters", cluster, "Configuration");
+    if (section) await this.toggle("Nodes", section);
+  }
+
+  async toggle(...summaries) {
+    for (const text of summaries)
+      await this.area.locator("summary:visible").getByText(this.say(text), { exact: true }).last().click();
+  }
+
+  /** Adds a member to a collection of the configuration, and fills in its inputs. */
+  async add(label, name, values = {}) {
+    await this.fill({ [label]: name });
+    await this.input(label).press("Enter");
+    await this.fill(values, this.area.getByRole("group", { name, exact: true }));
+  }
+
+  remove(name) {
+    return this.press(this.say("Remove {name}", { name }));
+  }
+
+  /** For changes of the configuration that need no operation. */
+  async save() {
+    await this.press("Apply changes");
+    await this.sees("The changes are saved.");
   }
 
   async fill(values, within) {
@@ -161,7 +195,7 @@ export class Person {
     return this.sees(state, this.page.locator(".page-head").getByRole("status"));
   }
 
-  async apply(action, values) {
+  async apply(action = "Apply changes", values) {
     await this.press(this.say(action, values));
     await this.operationIs("Succeeded");
   }

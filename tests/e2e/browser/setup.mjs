@@ -8,7 +8,7 @@ export const setup = await json(process.stdin);
 export const fromDriver = createRequire(`${setup.driver}/`);
 
 /** Long enough for a node to start on a machine that is busy with other tests. */
-export const PATIENCE_MS = 240_000;
+export const PATIENCE_MS = Number(process.env.ESAAS_PATIENCE_MS ?? 240_000);
 
 /** Text that would show, and break the content security policy, if a page took it for HTML. */
 export const MARKUP = "<img src=x onerror=alert(1)> 大促";

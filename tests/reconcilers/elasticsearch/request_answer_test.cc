@@ -36,6 +36,24 @@ TEST(Judge, BusyAndMasterlessNodesDecideNothing) {
     EXPECT_FALSE(judge({status, "{}"}, kOther)) << status;
 }
 
+// 2.3.3 answers so to {"mappings": []} and {"template": null}.
+TEST(Judge, ATemplateThatBreaksTheEnginesParserIsRefused) {
+  const auto error = [](const std::string& type) {
+    return RequestAnswer{500, R"({"error":{"type":")" + type + R"("}})"};
+  };
+  state::ElasticsearchRequest put;
+  put.set_purpose("put_content");
+  for (const char* type : {"class_cast_exception", "null_pointer_exception"}) {
+    const auto verdict = judge(error(type), put);
+    ASSERT_TRUE(verdict) << type;
+    EXPECT_FALSE(verdict->accepted);
+    EXPECT_EQ(verdict->why, type);
+    EXPECT_FALSE(judge(error(type), kOther)) << "the controller's own requests are sent again";
+  }
+  for (const char* type : {"node_closed_exception", "not_master_exception", "failed_to_commit_cluster_state_exception"})
+    EXPECT_FALSE(judge(error(type), put)) << type;
+}
+
 TEST(Judge, ARefusalIsInElasticsearchsOwnWords) {
   const auto verdict =
       judge({404, R"({"error":{"root_cause":[],"type":"index_not_found_exception","reason":"no such index",)"

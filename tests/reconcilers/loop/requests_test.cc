@@ -6,7 +6,7 @@
 #include <algorithm>
 
 #include "core/model/rule_ids.h"
-#include "reconcilers/fleet/preview/explain.h"
+#include "reconcilers/fleet/reports/explain.h"
 #include "reconcilers/loop/attribution.h"
 #include "reconcilers/loop/repeats.h"
 #include "tests/reconcilers/loop/controller_fixture.h"
@@ -428,8 +428,10 @@ TEST_F(RequestsTest, AnAnswerThatIsTooLargeIsExplainedUntilOneIsUsedAgain) {
   controller_->polls().answered("search", unused, now_);
   settle();
   const auto why = [&] {
-    return reconcile::to_text(
-        reconcile::explain_cluster({.cluster = search(), .open = {}, .reasons = {}, .now = now_ + seconds{10}}));
+    const reports::Situation situation{
+        .fleet = {0, std::make_shared<state::Fleet>(), {std::make_shared<state::Cluster>(search())}, {}},
+        .now = now_ + seconds{10}};
+    return reports::to_text(reports::explain_cluster({situation}));
   };
   EXPECT_THAT(why(), HasSubstr("Elasticsearch reports more than 1000 repositories."));
   look();

@@ -4,6 +4,7 @@
 #include "tests/simulation/features/campaigns.h"
 #include "tests/simulation/features/companions.h"
 #include "tests/simulation/features/drains.h"
+#include "tests/simulation/features/groups.h"
 #include "tests/simulation/features/isolation.h"
 #include "tests/simulation/features/lifecycle.h"
 #include "tests/simulation/features/second_chance.h"
@@ -25,6 +26,7 @@ std::vector<std::unique_ptr<Feature>> make_features(const SimulationOptions& opt
   if (options.has_lifecycle) features.push_back(std::make_unique<Lifecycle>(installation, prng(7)));
   if (options.has_campaigns) features.push_back(std::make_unique<Campaigns>(installation, prng(8)));
   if (options.has_kubernetes) features.push_back(std::make_unique<OnKubernetes>(installation, prng(9)));
+  if (options.has_groups) features.push_back(std::make_unique<Groups>(installation, prng(10)));
   return features;
 }
 
@@ -33,7 +35,8 @@ std::string feature_flags(const SimulationOptions& options) {
          (options.has_security ? " --security" : "") + (options.has_companions ? " --companions" : "") +
          (options.has_second_chance ? " --second-chance" : "") + (options.has_isolation ? " --isolation" : "") +
          (options.has_lifecycle ? " --lifecycle" : "") + (options.has_campaigns ? " --campaigns" : "") +
-         (options.has_kubernetes ? " --kubernetes" : "") + (options.is_slow ? " --slow" : "");
+         (options.has_kubernetes ? " --kubernetes" : "") + (options.has_groups ? " --groups" : "") +
+         (options.is_slow ? " --slow" : "");
 }
 
 }  // namespace esaas::simulation

@@ -10,8 +10,9 @@
 namespace esaas::simulation::search {
 namespace {
 
-constexpr std::array kChangeNames{"scale-out", "scale-in", "restart",  "full-restart", "upgrade", "grow",    "replace",
-                                  "evacuate",  "suspend",  "undelete", "move",         "drain",   "recover", "outage"};
+constexpr std::array kChangeNames{"scale-out", "scale-in", "restart", "full-restart", "upgrade", "grow",
+                                  "replace",   "evacuate", "suspend", "undelete",     "move",    "drain",
+                                  "recover",   "outage",   "rename",  "masters",      "disks"};
 constexpr std::array kFaultNames{"crash", "pause", "lost", "late", "stale", "controller", "cancel"};
 
 bool is_possible(const Scenario& scenario) {

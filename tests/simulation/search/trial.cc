@@ -7,6 +7,7 @@
 #include "core/state/kept.h"
 #include "core/state/node_facts.h"
 #include "tests/simulation/control_run.h"
+#include "tests/simulation/features/groups.h"
 #include "tests/simulation/kubernetes/model_kubernetes.h"
 #include "tests/simulation/lacks.h"
 #include "tests/simulation/search/injector.h"
@@ -56,11 +57,30 @@ std::vector<model::Request> requests_of(const Scenario& scenario) {
       request.mutable_delete_()->set_keep_s(86'400);
       requests.emplace_back().mutable_undelete();
       break;
+    case Change::kRename:
+    case Change::kMasters:
+    case Change::kDisks:
     case Change::kEvacuate:
     case Change::kOutage:
     case Change::kDrain: return {};
   }
   return requests;
+}
+
+bool is_by_definition(Change change) { return change >= Change::kRename; }
+
+void edit_groups(const Scenario& scenario, model::ClusterSpec& spec) {
+  model::NodeGroup& nodes = *spec.mutable_node_groups(0);
+  if (scenario.change == Change::kDisks) return nodes.set_disk_type(scenario.is_on_kubernetes ? "network" : "path");
+  nodes.set_name("next");
+  if (scenario.change == Change::kRename) return;
+  if (scenario.has_own_master) {
+    nodes.add_roles(model::NODE_ROLE_MASTER);
+    spec.mutable_node_groups()->RemoveLast();
+  } else {
+    nodes.mutable_roles()->RemoveLast();
+    add_group(spec, "master", scenario.data_nodes == 3 ? 3 : 1, {model::NODE_ROLE_MASTER});
+  }
 }
 
 class Trial {
@@ -118,6 +138,8 @@ class Trial {
     simulation_.around().platforms.default_name = scenario.is_on_kubernetes ? "kube" : "mesos";
     // Only these can grow. The others are lost with their machine.
     simulation_.around().kubernetes_options.storage_class = scenario.change == Change::kGrow ? "network" : "local";
+    if (scenario.is_on_kubernetes && is_by_definition(scenario.change))
+      simulation_.around().kubernetes->add_machines(6);
     simulation_.boot();
     simulation_.workload().ask(command::CreateTenant{"team"});
     simulation_.pass(1s);
@@ -168,7 +190,25 @@ class Trial {
     simulation_.clock().after(700ms, [this] { keep_writing(); });
   }
 
+  void change_definition() {
+    model::Definition defined;
+    const auto define = redefine(simulation_.state(), kCluster, [&](model::Definition& wanted) {
+      edit_groups(case_.scenario, *wanted.mutable_spec());
+      defined = wanted;
+    });
+    simulation_.workload().ask(define.value());
+    reach([&] { return simulation_.workload().unanswered() == 0 && simulation_.state().operations.empty(); });
+    if (!is_sound() || ending_ == Ending::kQuorumLost || is_cancelled()) return;
+    if (!redefine(simulation_.state(), kCluster, [&](auto& wanted) { wanted = defined; }).value().steps.empty())
+      simulation_.journal().violate("the cluster is not as defined");
+  }
+
+  [[nodiscard]] bool is_cancelled() const {
+    return std::ranges::count(case_.faults, FaultKind::kCancel, &Fault::kind) > 0;
+  }
+
   void change() {
+    if (is_by_definition(case_.scenario.change)) change_definition();
     if (case_.scenario.change == Change::kDrain) drain_two_agents();
     if (case_.scenario.change == Change::kOutage) crash_all_nodes();
     if (case_.scenario.change == Change::kEvacuate) {
@@ -179,8 +219,8 @@ class Trial {
       const std::string key = simulation_.workload().ask(kCluster, std::move(request));
       reach([&] { return simulation_.workload().unanswered() == 0 && simulation_.state().operations.empty(); });
       const auto status = simulation_.ledger().outcome_of(simulation_.workload().operation_of(key));
-      const bool is_cancelled = std::ranges::count(case_.faults, FaultKind::kCancel, &Fault::kind) > 0;
-      if (is_sound() && ending_ != Ending::kQuorumLost && !is_cancelled && status != model::OPERATION_STATUS_SUCCEEDED)
+      if (is_sound() && ending_ != Ending::kQuorumLost && !is_cancelled() &&
+          status != model::OPERATION_STATUS_SUCCEEDED)
         simulation_.journal().violate("the operation does not succeed: " + simulation_.workload().refusal_of(key));
     }
     reach([&] { return is_at_rest(); });
@@ -297,7 +337,7 @@ Outcome run_case(const Case& one, bool verbose, const std::string& log_folder) {
   SimulationOptions options{.seed = 4,
                             .is_slow = scenario.has_unseen_indices,
                             .recovery = scenario.change == Change::kRecover ? kLongRecovery : Duration{},
-                            .agents = 6,
+                            .agents = is_by_definition(scenario.change) ? 11U : 6U,
                             .has_kubernetes = scenario.is_on_kubernetes || scenario.change == Change::kMove};
   std::optional<Time> first_stop;
   if (scenario.has_unseen_indices) first_stop = Trial(one, options).time_of_first_stop();

@@ -64,11 +64,12 @@ export function get<R extends Route>(route: R, params: Params<R>, signal?: Abort
 /** A header takes one byte for each character, and the server reads them as UTF-8. */
 const asBytes = (text: string) => String.fromCharCode(...new TextEncoder().encode(text));
 
-function writing(route: Route, body: unknown, emergency?: string, key?: string): RequestInit {
+function writing(route: Route, body: unknown, emergency?: string, key?: string, etag?: string): RequestInit {
   const headers = new Headers();
   const csrfToken = session.peek()?.csrf_token;
   if (csrfToken) headers.set("X-CSRF-Token", csrfToken);
   if (key && routes[route].takesKey) headers.set("Idempotency-Key", key);
+  if (etag) headers.set("If-Match", `"${etag}"`);
   if (emergency) headers.set("X-Emergency", asBytes(emergency));
   if (body !== undefined) headers.set("Content-Type", "application/json");
   return { method: routes[route].method, headers, body: JSON.stringify(body) };
@@ -86,13 +87,14 @@ export async function send<R extends Route>(
   params: Params<R>,
   body?: Body<R>,
   emergency?: string,
+  etag?: string,
 ): Promise<Answer<R>> {
   const url = urlOf(route, params);
   const change = JSON.stringify([route, url, body, emergency]);
   const key = unanswered?.change === change ? unanswered.key : randomKey();
   unanswered = undefined;
   try {
-    return await request(url, writing(route, body, emergency, key));
+    return await request(url, writing(route, body, emergency, key, etag));
   } catch (error) {
     const { status } = ApiError.from(error);
     if (routes[route].takesKey && (status === 0 || status >= 500)) unanswered = { change, key };

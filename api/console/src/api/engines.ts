@@ -14,9 +14,6 @@ export function engineOptions(engines: string[]): [string, string][] {
     .map((engine) => [engine, engineTitle(engine)]);
 }
 
-/** As in core/model/capabilities.h. */
-export const needsTwoGib = (engine: string) => productOf(engine) === "OpenSearch" || compareVersions(engine, "8") >= 0;
-
 /** Before Elasticsearch 6.2 the name of a type cannot begin with an underscore. */
 export const documentType = (engine: string) =>
   productOf(engine) === "Elasticsearch" && compareVersions(engine, "6.2") < 0 ? "doc" : "_doc";

@@ -74,6 +74,7 @@ function dateFormat(options: Intl.DateTimeFormatOptions) {
 }
 export const time = dateFormat({ dateStyle: "medium", timeStyle: "short" });
 export const exactTime = dateFormat({ dateStyle: "long", timeStyle: "long" });
+export const logTime = dateFormat({ dateStyle: "short", timeStyle: "medium" });
 export const clock = dateFormat({ timeStyle: "medium" });
 export const hourAndMinute = dateFormat({ timeStyle: "short" });
 export const day = dateFormat({ month: "short", day: "numeric" });

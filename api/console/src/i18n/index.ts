@@ -37,9 +37,6 @@ export function labelOf(labels: Record<string, Label>, value = ""): string {
   return label ? t(label) : value.replaceAll("_", " ");
 }
 
-/** What a rule means and what to do about it. In English, see advice.ts. */
-export const translatedRule = (rule: string): string | undefined => chinese.value?.rules[rule];
-
 /** One of the server's messages, by its id. */
 export const serverMessage = (id: string): string | undefined => chinese.value?.ofServer[id];
 

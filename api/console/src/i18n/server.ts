@@ -9,6 +9,7 @@ const MOMENT = /^\d{4}-\d\d-\d\dT[\d:.]+Z$/;
 const JOINTS: Record<string, string> = { "{first*} {rest*}": "{first}{rest}", "{field}: {rest*}": "{field}: {rest}" };
 
 const WITH_WARRANT = "{what*} Warrant: {why*}";
+const FREEZE = "Changes are frozen from {from} until {until}: {reason*}";
 
 /** By the English text, the newest last. */
 const known = new Map<string, Schema<"messages">[string]>();
@@ -42,7 +43,7 @@ export function said(text = "", endsWithReason = false): string {
   return template.replace(/\{(\w+)\}/g, (_, name: string) => {
     const value = message.values[name] ?? "";
     if (MOMENT.test(value)) return time(value);
-    if (endsWithReason && message.id.endsWith(`: {${name}*}`)) return value;
+    if ((endsWithReason || message.id === FREEZE) && message.id.endsWith(`: {${name}*}`)) return value;
     return message.id.includes(`{${name}*}`) ? said(value) : value;
   });
 }

@@ -4,46 +4,52 @@ import { may } from "../api/access";
 import { engineOptions, engineTitle } from "../api/engines";
 import { useQuery } from "../api/query";
 import type { Schema } from "../api/types";
-import { t, type Label } from "../i18n";
+import { t } from "../i18n";
 import { bytes, list, money, number } from "../i18n/format";
 import { choiceParam, href, hrefWith, param, setParams } from "../router";
+import { Conditions } from "../ui/conditions";
 import { Copyable } from "../ui/copy";
 import { Empty, Loaded } from "../ui/feedback";
 import { Checkbox, optionsOf } from "../ui/fields";
 import { ChoiceFilter, Filters, TenantFilter, TextFilter } from "../ui/filters";
 import { PageHead, Section } from "../ui/layout";
-import { lazy } from "../ui/lazy";
 import { pageCursor, Pager } from "../ui/pager";
-import { Said } from "../ui/sentences";
-import { clusterState, HEALTH, PHASES, Protected, State, stateText, Status, type Tone } from "../ui/status";
+import { clusterState, HEALTH, PHASES, Protected, State, stateText, Status } from "../ui/status";
 import { Facts, Table, type Column } from "../ui/table";
-import { setsAside } from "./cluster/model";
 
 type Fleet = Schema<"fleet">;
 type Line = Schema<"fleet_line">;
 
 const PAGE_SIZE = 50;
-const ALERTS_SHOWN = 5;
+const CONDITIONS_SHOWN = 5;
 
-const Alerts = lazy(() => import("./monitoring/alerts"));
-
-const TROUBLES: Record<NonNullable<Line["attention"]>["kind"], [Tone, Label]> = {
-  red: ["bad", "Data is unavailable"],
-  node_fails: ["bad", "A node fails to start"],
-  unreachable: ["bad", "Not responding"],
-  node_down: ["bad", "A node is down"],
-  alert: ["warn", "An alert is firing"],
-  blocked: ["warn", "Blocked"],
-  yellow: ["warn", "Replicas are missing"],
-  scaling: ["busy", "Scaling advice"],
-};
-
-function Activity({ line }: { line: Line }) {
-  if (!line.attention) return line.active_operation ? <Status tone="busy">{t("Changing")}</Status> : null;
-  if (setsAside(line.attention.blocked_by)) return <Status tone="bad">{t("Set aside")}</Status>;
-  const [tone, label] = TROUBLES[line.attention.kind];
-  return <Status tone={tone}>{t(label)}</Status>;
+function Marks({ line }: { line: Line }) {
+  const isSetAside = line.attention?.type === "set_aside";
+  return (
+    <div class="row">
+      {isSetAside && <Status tone="bad">{t("Set aside")}</Status>}
+      {line.attention && !isSetAside && <Status tone="warn">{t("Needs attention")}</Status>}
+      {!line.attention && line.active_operation && <Status tone="busy">{t("Changing")}</Status>}
+      {line.is_frozen && <span class="tag">{t("Frozen")}</span>}
+      {line.is_planned && <span class="tag">{t("Planned")}</span>}
+    </div>
+  );
 }
+
+/** People write KEY=VALUE, with `\=` for that sign in a key. The server takes KEY:VALUE. */
+const labelQuery = (text: string) =>
+  text.replace(
+    /^((?:\\[=\\]|[^=])*)(=?)/,
+    (_, key: string, sign: string) => key.replace(/\\([=\\])/g, "$1") + (sign && ":"),
+  );
+
+const labelLinks = ({ labels = [] }: Line) => (
+  <div class="row small">
+    {labels.map(({ key, value }) => (
+      <a href={hrefWith({ label: `${key.replace(/[=\\]/g, "\\$&")}=${value}` })}>{`${key}=${value}`}</a>
+    ))}
+  </div>
+);
 
 const clusterLink = ({ name }: Line) => (
   <a class="name" href={href(`/clusters/${name}`)}>
@@ -62,49 +68,40 @@ const columns = (): Column<Line>[] => [
     ),
   },
   { label: t("Tenant"), minor: true, text: (line) => line.tenant },
+  { label: t("Labels"), minor: true, wrap: true, view: labelLinks },
   {
     label: t("Health"),
-    text: (line) => stateText(clusterState(line.phase, line.health)),
-    view: (line) => <State of={clusterState(line.phase, line.health)} />,
+    text: (line) => stateText(clusterState(line.status, line.health)),
+    view: (line) => <State of={clusterState(line.status, line.health)} />,
   },
-  { label: t("Activity"), minor: true, view: (line) => <Activity line={line} /> },
+  { label: t("Activity"), minor: true, view: (line) => <Marks line={line} /> },
   { label: t("Version"), minor: true, text: (line) => engineTitle(line.version) },
   { label: t("Nodes"), numeric: true, minor: true, text: (line) => `${line.nodes_joined} / ${line.nodes_wanted}` },
-  { label: t("Shards"), numeric: true, minor: true, text: (line) => number(line.shards) },
   { label: t("Data"), numeric: true, minor: true, view: (line) => bytes(line.data_bytes) },
   { label: t("Per month"), numeric: true, text: ({ monthly }) => money(monthly?.amount, monthly?.currency) },
 ];
 
-const totals = (): Column<Fleet>[] => [
+const totals = (troubles?: Schema<"conditions">): Column<Fleet>[] => [
   { label: t("Clusters"), text: (fleet) => number(fleet.count) },
   { label: t("Healthy"), text: (fleet) => number(fleet.health.green ?? 0) },
-  { label: t("Needs attention"), text: (fleet) => number(fleet.attention_count) },
+  { label: t("Needs attention"), text: (fleet) => number(troubles ? troubleCount(troubles) : fleet.attention_count) },
   { label: t("Per month"), text: (fleet) => list(fleet.monthly.map((sum) => money(sum.amount, sum.currency))) },
 ];
 
-function Attention({ fleet }: { fleet: Fleet }) {
-  const more = fleet.attention_count > fleet.attention.length;
+const troubleCount = ({ counts }: Schema<"conditions">) => counts.critical + counts.warning;
+
+function Attention({ of }: { of: Schema<"conditions"> }) {
+  // These last for months, and would push the clusters off the first screen.
+  const acute = of.items.filter(({ type }) => type !== "unsafe_setup");
+  const all = (
+    <a href={href("/conditions", { tenant: param("tenant") })}>{t("Show all {count}", { count: troubleCount(of) })}</a>
+  );
   return (
-    <Section
-      title={t("Needs attention")}
-      actions={
-        more && <a href={hrefWith({ attention: "true" })}>{t("Show all {count}", { count: fleet.attention_count })}</a>
-      }
-    >
-      <ul class="attention lines panel">
-        {fleet.attention.map((line) => (
-          <li key={line.name}>
-            {clusterLink(line)}
-            <Activity line={line} />
-            <Said as="span" class="quiet" text={line.attention?.text} />
-            {line.active_operation && may("get_operation") ? (
-              <a href={href(`/operations/${line.active_operation}`)}>{t("See the operation")}</a>
-            ) : (
-              <a href={href(`/clusters/${line.name}/timeline`)}>{t("See what happened")}</a>
-            )}
-          </li>
-        ))}
-      </ul>
+    <Section title={t("Needs attention")} actions={of.next_cursor && all}>
+      <Conditions named items={acute} />
+      {acute.length < of.items.length && (
+        <a href={href("/conditions")}>{t("The installation's set-up has warnings.")}</a>
+      )}
     </Section>
   );
 }
@@ -152,6 +149,7 @@ export function FleetPage() {
   const filters = {
     text: param("text"),
     tenant: param("tenant"),
+    label: labelQuery(param("label")),
     version: param("version"),
     health: choiceParam("health", HEALTH),
     phase: choiceParam("phase", PHASES),
@@ -160,7 +158,11 @@ export function FleetPage() {
   };
   const filtered = Object.values(filters).some(Boolean);
   const query = useQuery("get_fleet", { ...filters, limit: PAGE_SIZE }, { everyMs: 10_000 });
-  const alerts = useQuery("list_alerts", { limit: ALERTS_SHOWN }, { skip: filtered });
+  const { data: troubles } = useQuery(
+    "list_conditions",
+    { severity: "warning", tenant: filters.tenant, limit: CONDITIONS_SHOWN },
+    { everyMs: 10_000 },
+  );
   return (
     <>
       <PageHead title={t("Clusters")}>
@@ -188,6 +190,7 @@ export function FleetPage() {
       <Filters>
         <TextFilter name="text" label={t("Search")} placeholder={t("Cluster name")} />
         <TenantFilter />
+        <TextFilter name="label" label={t("Label")} placeholder="stage=live" />
         <ChoiceFilter name="health" label={t("Health")} options={optionsOf(HEALTH)} />
         <ChoiceFilter name="phase" label={t("State")} options={optionsOf(PHASES)} />
         <ChoiceFilter name="version" label={t("Version")} options={engineOptions(query.data?.versions ?? [])} />
@@ -203,11 +206,8 @@ export function FleetPage() {
             <NoClusters />
           ) : (
             <>
-              <Facts figures of={fleet} today={today} facts={totals()} />
-              {fleet.attention.length > 0 && !filters.text && !filters.cursor && <Attention fleet={fleet} />}
-              {!filtered && alerts.data && alerts.data.firing > 0 && (
-                <Alerts alerts={alerts.data} today={alerts.today} />
-              )}
+              <Facts figures of={fleet} today={today} facts={totals(troubles)} />
+              {troubles?.items[0] && !filters.text && !filters.cursor && <Attention of={troubles} />}
               <div class="stack tight">
                 {selection && <SelectionBar names={selected} onClear={() => select([])} />}
                 <Table

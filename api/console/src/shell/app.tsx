@@ -18,6 +18,7 @@ const AlertsPage = lazy(() => import("../pages/monitoring/alerts_page"));
 const CampaignsPage = lazy(() => import("../pages/campaigns"));
 const CapacityPage = lazy(() => import("../pages/capacity"));
 const ClusterPage = lazy(() => import("../pages/cluster"));
+const ConditionsPage = lazy(() => import("../pages/conditions"));
 const CostPage = lazy(() => import("../pages/cost"));
 const CreatePage = lazy(() => import("../pages/change/create"));
 const DifferencesPage = lazy(() => import("../pages/differences"));
@@ -38,6 +39,8 @@ function pageOf([area = "clusters", name, tab, part]: string[]) {
       return may("list_campaigns") && <CampaignsPage name={name} part={tab} />;
     case "capacity":
       return may("get_capacity") && <CapacityPage />;
+    case "conditions":
+      return may("list_conditions") && <ConditionsPage />;
     case "kept":
       return may("list_fleet_kept") && <KeptPage />;
     case "create":

@@ -16,6 +16,8 @@ interface Props {
   onPick?: (index: number) => void;
 }
 
+const WHOLE_STEPS = Array.from({ length: 15 }, (_, power) => [1, 2, 5].map((step) => step * 10 ** power)).flat();
+
 function options(host: HTMLElement, { label, by, bars, format, height }: Props): uPlot.Options {
   const style = getComputedStyle(host);
   const colour = (name: string) => style.getPropertyValue(name);
@@ -40,6 +42,7 @@ function options(host: HTMLElement, { label, by, bars, format, height }: Props):
         ...axis,
         size: 24 + 7 * format(highest).length,
         space: height / 5,
+        ...(bars.every(([, value]) => Number.isInteger(value)) && { incrs: WHOLE_STEPS }),
         grid: { stroke: colour("--line"), width: 1 },
         values: (_, ticks) => ticks.map((tick) => format(tick)),
       },

@@ -56,31 +56,16 @@ export function Section(props: {
 export interface Tab {
   id: string;
   label: Label;
-  /** The job that it is for. Tabs of one group stand together under its name. */
-  group?: Label;
 }
 
 export function Tabs(props: { label: string; base: string; tabs: Tab[]; current?: string; class?: string }) {
-  const links = (group?: Label) =>
-    props.tabs
-      .filter((tab) => tab.group === group)
-      .map(({ id, label }) => (
+  return (
+    <nav class={props.class ?? "tabs"} aria-label={props.label}>
+      {props.tabs.map(({ id, label }) => (
         <a key={id} href={href(`${props.base}/${id}`)} aria-current={id === props.current ? "page" : undefined}>
           {t(label)}
         </a>
-      ));
-  return (
-    <nav class={props.class ?? "tabs"} aria-label={props.label}>
-      {[...new Set(props.tabs.map(({ group }) => group))].map((group) =>
-        group ? (
-          <div key={group} role="group" aria-label={t(group)}>
-            <span aria-hidden="true">{t(group)}</span>
-            <div>{links(group)}</div>
-          </div>
-        ) : (
-          links()
-        ),
-      )}
+      ))}
     </nav>
   );
 }

@@ -20,6 +20,9 @@ function prose(text: string) {
   return parts.map((part, index) => (index % 2 === 0 ? part : <code>{part}</code>));
 }
 
+/** A person's reason follows. Holds, previews and campaigns all pass this sentence on. */
+const FREEZE = /Changes are frozen from \S+ until \S+: (.+)/s;
+
 interface SaidProps {
   text?: string;
   as?: "p" | "span" | "strong" | "li";
@@ -31,12 +34,13 @@ interface SaidProps {
 /** A sentence of the server, in the reader's language if that has it. */
 export function Said({ text = "", as: Tag = "p", class: name = "", quotes }: SaidProps) {
   const shown = said(text, quotes === "reason");
+  const reason = FREEZE.exec(text)?.[1] ?? "";
   return (
     <Tag
       class={shown === text && beginsWithWord(text) ? `${name} sentence` : name}
       lang={shown === text ? "en" : language.value}
     >
-      {quotes ? shown : prose(shown)}
+      {quotes || !shown.endsWith(reason) ? shown : [prose(shown.slice(0, shown.length - reason.length)), reason]}
     </Tag>
   );
 }

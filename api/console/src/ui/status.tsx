@@ -32,7 +32,15 @@ export const OUTCOMES = {
   rejected: "Rejected",
 } as const satisfies Record<string, Label>;
 
-const LABELS: Record<string, Label> = { ...HEALTH, ...PHASES, ...OUTCOMES, paused: "Paused" };
+const LABELS: Record<string, Label> = {
+  ...HEALTH,
+  ...PHASES,
+  ...OUTCOMES,
+  paused: "Paused",
+  pending: "Waiting for room",
+  starting: "Starting",
+  released: "Released",
+};
 const TONES: Record<string, Tone> = {
   green: "good",
   succeeded: "good",
@@ -44,6 +52,8 @@ const TONES: Record<string, Tone> = {
   refused: "bad",
   rejected: "bad",
   running: "busy",
+  starting: "busy",
+  pending: "warn",
   deleted: "idle",
   deleting: "busy",
 };
@@ -61,5 +71,6 @@ export const Protected = () => (
   </span>
 );
 
-/** Only an open cluster has a health. */
-export const clusterState = (phase = "running", health = "unknown") => (phase === "running" ? health : phase);
+/** Only a cluster that has formed and is open has a health. */
+export const clusterState = (status = "running", health = "unknown") =>
+  status === "running" || status === "unavailable" ? health : status;

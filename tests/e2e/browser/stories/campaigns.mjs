@@ -7,6 +7,8 @@ import { api, createWaitingClusters, MARKUP, until } from "../setup.mjs";
 
 const SETTING = { settings: { persistent: [{ key: "indices.recovery.max_bytes_per_sec", value: "90mb" }] } };
 const LABEL = { label: { labels: [{ key: "stage", value: "live" }] } };
+/** In the server's own sentences, the console would rewrite this time and this command. */
+const AS_TYPED = "until 2030-01-01T00:00:00Z, see `esaas why fleet`";
 
 const resources = { cpus_milli: 500, mem_mib: 512, disk_mib: 1024 };
 const spec = { version: "2.3.3", node_groups: [{ name: "data", roles: ["master", "data"], count: 1, resources }] };
@@ -50,6 +52,7 @@ export default {
     await operator.misses(start);
     await operator.fill({ "Full restart": true });
     await operator.press("Preview");
+    await operator.sees("The whole cluster", operator.fact("Outage").first());
     const question = operator.say("Type the number of clusters, {total}, to confirm", { total: 2 });
     await operator.fill({ [question]: 3 });
     assert(await start.isDisabled());
@@ -78,7 +81,11 @@ export default {
     await operator.operationIs("Finished");
     await operator.sees("Succeeded", wave(operator, 2));
     await operator.sees("Green", wave(operator, 1));
+    await operator.sees("Shop operator", operator.fact("Person"));
     await operator.look("campaign-finished");
+    assert((await operator.area.boundingBox()).height < 1200);
+    await operator.follow("Show every event");
+    await operator.find("region", "Timeline").waitFor();
   },
 
   async "its operations and its entry in the audit lead to the campaign"() {
@@ -103,29 +110,35 @@ export default {
     await admin.follow("Calendar", admin.row("shop"));
     await admin.press("Edit windows");
     await admin.submit("Save windows", { Opens: "01:00", "Time zone": "Europe/Berlin" });
-    await operator.open("Clusters", "orders", "Calendar");
+    await operator.open("Clusters", "orders", "Maintenance");
     await operator.sees("01:00–06:00");
-    await operator.press("Edit windows");
+    await operator.follow("Edit windows");
+    await operator.fill({ "Own windows": true });
+    assert.equal(await operator.input("Opens").inputValue(), "01:00");
+    assert.equal(await operator.input("Time zone").inputValue(), "Europe/Berlin");
     await operator.press("Add window");
     await operator.look("windows-form");
-    await operator.press("Remove", operator.area.locator(".field-row").first());
-    await operator.submit("Save windows", { Opens: "23:00" });
+    await operator.press("Remove", operator.area.locator(".field-row:visible").first());
+    await operator.fill({ Opens: "23:00" });
+    await operator.save();
+    await operator.follow("Maintenance");
     await operator.sees("23:00–06:00");
     const [{ windows, windows_of }] = (await api("GET", "/v1/calendars?cluster=orders")).items;
+    assert.equal(windows.time_zone, "Europe/Berlin");
     assert.equal(windows_of, "cluster");
     assert.deepEqual(windows.items, [{ days: ["sat", "sun"], from: "23:00", until: "06:00" }]);
   },
 
   async "a freeze refuses a change, unless an administrator gives a reason"() {
     await admin.press("Declare freeze");
-    await admin.fill({ Ends: inDays(3), Reason: "Sales week" });
+    await admin.fill({ Ends: inDays(3), Reason: `Sales week ${AS_TYPED}` });
     await admin.look("freeze-form");
     await admin.submit("Declare freeze");
     await admin.row("Sales week").waitFor();
     await admin.look("calendar");
     await operator.row("Sales week").waitFor();
     for (const person of [operator, admin]) {
-      await person.open("Clusters", "reviews", "Change", "Restart");
+      await person.open("Clusters", "reviews", "Maintenance", "Restart");
       await person.sees("Sales week", person.area.getByRole("alert"));
     }
     assert.equal(await operator.input("Emergency reason").count(), 0);
@@ -150,10 +163,15 @@ export default {
     await admin.submit("Skip");
     await admin.sees("Skipped", admin.row("reviews"));
 
-    await operator.open("Clusters", "orders", "Calendar");
+    await operator.open("Clusters", "orders", "Maintenance");
     await operator.row(id).waitFor();
     await operator.look("cluster-calendar");
-    await operator.open("Clusters", "reviews", "Timeline");
+    await operator.follow("Overview");
+    for (const text of [`Sales week ${AS_TYPED}`, id]) await operator.sees(text, operator.area.locator(".conditions"));
+    await operator.look("overview-frozen");
+    await operator.open("Clusters");
+    for (const mark of ["Frozen", "Planned"]) await operator.sees(mark, operator.row("orders"));
+    await operator.open("Clusters", "reviews", "History");
     await operator.sees(id);
     await operator
       .find("link", /^campaign-/)
@@ -167,8 +185,12 @@ export default {
 
   async "pause, override and continue it"() {
     await admin.press("Pause");
-    await admin.submit("Pause", { "Reason (optional)": "Ask the shop first" });
+    await admin.submit("Pause", { "Reason (optional)": `Ask the shop first ${AS_TYPED}` });
     await admin.operationIs("Paused");
+    await admin.open("Clusters");
+    await admin.sees(`Ask the shop first ${AS_TYPED}`, admin.find("region", "Needs attention"));
+    await admin.look("fleet-paused-campaign");
+    await admin.follow("See the campaign");
     await admin.press("Override windows and freezes");
     await admin.submit("Override windows and freezes", { Reason: "Recoveries are too slow" });
     await admin.sees("Recoveries are too slow");

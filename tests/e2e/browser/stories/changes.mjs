@@ -5,14 +5,13 @@ import { otherLanguage, Person } from "../person.mjs";
 import { api, elasticsearch } from "../setup.mjs";
 import nodeLogs from "./node_logs.mjs";
 
-const SCALE = "Scale to {count} {node|nodes}";
-const ADVICE = { en: "Lower the number of replicas", zh: "请减少副本数" };
+const ADVICE = { en: "Lower the replicas", zh: "请减少这些索引的副本数，或保留更多节点。" };
 const SPEED = "indices.recovery.max_bytes_per_sec";
 
 const operator = await Person.signedIn("operator");
 const colleague = await Person.signedIn("shop-admin", { language: otherLanguage });
 
-const change = (form, person = operator) => person.open("Clusters", "orders", "Change", form);
+const change = (form, person = operator) => person.open("Clusters", "orders", "Maintenance", form);
 const ask = (...request) => elasticsearch("orders", ...request);
 const settings = async () => (await ask("GET", "/_cluster/settings?flat_settings")).persistent;
 
@@ -23,13 +22,13 @@ async function typeJson(text) {
 
 async function scaleTo(count) {
   await operator.fill({ "Number of nodes": count });
-  await operator.press(operator.say(SCALE, { count }));
+  await operator.press("Apply changes");
 }
 
 /** With one replica, a single node cannot hold all copies. */
 async function getStuck() {
   await colleague.open("Clusters", "orders");
-  await change("Scale");
+  await operator.configure("orders");
   await scaleTo(1);
   for (const person of [operator, colleague]) await person.sees(ADVICE[person.language]);
 }
@@ -45,8 +44,8 @@ export default {
   ...nodeLogs,
 
   async "two people edit settings at once, and neither undoes the other"() {
-    await change("Settings");
-    await change("Settings", colleague);
+    await change("Cluster settings");
+    await change("Cluster settings", colleague);
     await colleague.fill({ "Concurrent recoveries per node": 3 });
     await colleague.apply("Apply settings");
     await operator.fill({ "Recovery speed per second": "60mb" });
@@ -68,41 +67,53 @@ export default {
   },
 
   async "node settings as JSON: validation, rehearsal and diff"() {
-    await change("Settings");
-    await operator.fill({ "Applies to": "group=data" });
-    await operator.press("All, as JSON");
-    await typeJson('{"indices": ');
-    await operator.sees("This is not valid JSON.");
-    await typeJson('{"cluster.name": "other"}');
+    await operator.configure("orders");
+    await operator.toggle("Node settings");
+    await operator.add("New setting", "cluster.name", { "cluster.name": "other" });
     await operator.sees("cluster.name", operator.area.getByRole("alert"));
-    await typeJson('{"persistent": {"indices.recovery.max_bytes_per_sec": "1mb"}, "transient": {}}');
-    await operator.sees(operator.say("This editor does not change {name} settings.", { name: "persistent" }));
-    await typeJson('{"http.max_content_length": "much"}');
+    await operator.remove("cluster.name");
+    await operator.add("New setting", "http.max_content_length", { "http.max_content_length": "much" });
     await operator.press("Rehearse on a throwaway node");
     await operator.sees("Failed", operator.area.getByRole("status"));
-    await operator.look("settings-json");
+    await operator.press("Paste JSON");
+    await typeJson('{"indices": ');
+    await operator.sees("This is not valid JSON.");
+    await typeJson('{"persistent": {"indices.recovery.max_bytes_per_sec": "1mb"}, "transient": {}}');
+    await operator.sees(operator.say("This editor does not change {name} settings.", { name: "persistent" }));
     await typeJson('{"http": {"max_content_length": "50mb"}}');
-    await operator.sees("+ http.max_content_length: 50mb");
-    await operator.apply("Apply settings");
+    await operator.look("settings-json");
+    await operator.press("Add these settings");
+    await operator.sees(/http.max_content_length.*50mb/, operator.find("region", "What will happen"));
+    await operator.apply();
     await colleague.sees("http.max_content_length=50mb", colleague.fact("Node settings"));
   },
 
+  async "a pasted null removes a node setting"() {
+    await operator.configure("orders");
+    await operator.press("Paste JSON");
+    await typeJson('{"http": {"max_content_length": null}}');
+    await operator.press("Add these settings");
+    await operator.find("button", operator.say("Keep {name}", { name: "http.max_content_length" })).waitFor();
+    await operator.sees("http.max_content_length", operator.find("region", "What will happen"));
+    await operator.press("Discard");
+  },
+
   async "install and remove a plugin"() {
-    for (const action of ["Install {name}", "Remove {name}"]) {
-      await change("Plugins");
-      await operator.area.getByRole("radio", { name: "delete-by-query" }).check();
+    for (const installs of [true, false]) {
+      await operator.configure("orders", "Plugins");
+      await operator.fill({ "delete-by-query": installs });
       await operator.look("plugins");
-      await operator.apply(action, { name: "delete-by-query" });
-      if (action === "Install {name}") await colleague.sees("delete-by-query", colleague.fact("Plugins"));
+      await operator.apply();
+      if (installs) await colleague.sees("delete-by-query", colleague.fact("Plugins"));
       else await colleague.misses(colleague.fact("Plugins"));
     }
   },
 
   async "set a policy"() {
-    await change("Policies");
+    await operator.configure("orders", "Policies");
     await operator.fill({ "Maximum shards per node": 100, "Correct violations automatically": true });
     await operator.look("policies");
-    await operator.apply("Set policies");
+    await operator.apply();
     await colleague.sees("100", colleague.fact("Policies"));
   },
 
@@ -138,17 +149,20 @@ export default {
   },
 
   async resize() {
-    await change("Scale");
+    await operator.configure("orders");
     await operator.fill({ "Memory (GiB)": 0.75 });
-    await operator.sees("1", operator.fact("Nodes that restart"));
-    await operator.apply("Resize {count} {node|nodes}", { count: 1 });
+    // The only master is replaced, as the preview says.
+    await operator.sees("0", operator.fact("Nodes that restart"));
+    await operator.sees("Yes", operator.fact("An address changes"));
+    await operator.apply();
+    await colleague.find("link", "data-1").waitFor();
     await colleague.sees("768 MiB", colleague.fact("Memory"));
   },
 
-  async "learn why it cannot move to Kubernetes"() {
-    await change("Move");
-    await operator.page.getByText("esaas cluster copy").first().waitFor();
-    await operator.look("move");
+  async "no move is offered to a platform that its own does not reach"() {
+    assert.equal((await api("GET", "/v1/platforms")).items.length, 2);
+    await change("Restart");
+    assert.equal(await operator.find("link", "Move").count(), 0);
   },
 
   async upgrade() {
@@ -163,10 +177,10 @@ export default {
       await ask("PUT", `/receipts/doc/${id}`, { text: randomBytes(200_000).toString("base64") });
     await ask("POST", "/_flush");
     await ask("PUT", "/_cluster/settings", { transient: { [SPEED]: "50kb" } });
-    await change("Scale");
+    await operator.configure("orders");
     await scaleTo(2);
     await operator.operationIs("In progress");
-    await operator.open("Clusters", "orders", "Shards");
+    await operator.open("Clusters", "orders", "Contents", "Shards");
     await operator.area
       .getByRole("img", { name: /data-\d → data-\d/ })
       .first()
@@ -174,7 +188,7 @@ export default {
     await operator.look("shards");
     await ask("PUT", "/_cluster/settings", { transient: { [SPEED]: "80mb" } });
     await operator.misses(operator.area.getByRole("img", { name: "→" }));
-    await change("Replicas");
+    await operator.open("Clusters", "orders", "Contents", "Replicas");
     await operator.fill({ Replicas: 1 });
     await operator.apply("Set replicas");
   },
@@ -206,7 +220,7 @@ export default {
     await hold.locator("summary").click();
     await colleague.press("Override rule", hold);
     await colleague.submit("Override rule", { Reason: "The replicas are about to go" });
-    await change("Replicas");
+    await operator.open("Clusters", "orders", "Contents", "Replicas");
     await operator.fill({ Replicas: 0 });
     await operator.sees("Without a replica, losing one node loses data.");
     await operator.look("replicas");
@@ -221,7 +235,7 @@ export default {
     await operator.fill({ State: "Failed" });
     await operator.misses(operator.row("Succeeded"));
     await operator.row("much").waitFor();
-    await operator.open("Clusters", "orders", "Audit");
+    await operator.open("Clusters", "orders", "History", "Audit");
     await operator.look("cluster-log");
   },
 

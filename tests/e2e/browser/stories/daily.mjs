@@ -29,14 +29,17 @@ export default {
       await admin.fill({ Name: "search" });
       await admin.sees(admin.reads("the agents have room for 3 nodes", /可以容纳.*3 个节点/));
       await admin.look("create-defaults");
+      assert.equal(await admin.input("Memory (GiB)").inputValue(), "");
       await admin.apply("Create cluster");
     });
+    const [{ resources }] = (await api("GET", "/v1/clusters/search")).spec.node_groups;
+    assert.deepEqual(resources, { cpus_milli: 1000, mem_mib: 1024, disk_mib: 10_240 });
   },
 
   async "find why a node crashed yesterday"() {
     await inClicks(3, async () => {
       await admin.follow("orders");
-      await admin.follow("Timeline");
+      await admin.follow("History");
       await admin.sees(admin.reads(/data-0 crashed: it was killed with SIGKILL/, /data-0 .*崩溃.*SIGKILL/));
       await admin.look("timeline");
       await admin.follow("Read its log");
@@ -44,7 +47,7 @@ export default {
       await admin.look("earlier-log");
     });
     const untranslated = (await api("GET", "/v1/clusters/orders/timeline")).items.map(({ text }) => text);
-    await admin.follow("Timeline");
+    await admin.follow("History");
     const shown = await admin.area.innerText();
     if (setup.language === "zh")
       assert.deepEqual(
@@ -56,10 +59,10 @@ export default {
   async "restore a deleted index"() {
     await elasticsearch("search", "PUT", "/books/book/1?refresh=true", { title: "Emma" });
     await elasticsearch("search", "PUT", "/notes/note/1?refresh=true", { text: "Stays" });
-    await admin.open("Clusters", "search", "Snapshots");
+    await admin.open("Clusters", "search", "Contents", "Snapshots");
     await admin.press("Register repository");
     await admin.apply("Register repository");
-    await admin.open("Clusters", "search", "Snapshots");
+    await admin.open("Clusters", "search", "Contents", "Snapshots");
     await admin.press("Take snapshot");
     await admin.fill({ Name: "monday" });
     await admin.apply("Take snapshot");
@@ -104,14 +107,14 @@ export default {
   },
 
   async "see the indices and the load of the nodes, and change an index"() {
-    await admin.open("Clusters", "search", "Indices");
+    await admin.open("Clusters", "search", "Contents");
     await admin.sees("Green", admin.row("books"));
     await admin.look("indices");
     await admin.press("Settings", admin.row("books"));
     await admin.press("Refresh interval");
     await admin.fill({ "Refresh interval": "30s" });
     await admin.apply("Apply settings");
-    await admin.open("Clusters", "search", "Indices");
+    await admin.open("Clusters", "search", "Contents");
     await admin.sees("30s", admin.row("books"));
     await admin.follow("Overview");
     await admin.sees("Elected master");
@@ -120,14 +123,14 @@ export default {
   },
 
   async "schedule snapshots, and set a label"() {
-    await admin.open("Clusters", "search", "Snapshots");
-    await admin.press("Edit schedule");
-    await admin.fill({ "Snapshots to keep": 3 });
-    await admin.apply("Save schedule");
-    await admin.open("Clusters", "search", "Change", "Labels");
-    await admin.fill({ Key: "team", Value: "web" });
+    await admin.open("Clusters", "search", "Contents", "Snapshots");
+    await admin.follow("Edit schedule");
+    await admin.fill({ "Take snapshots on a schedule": true, "Snapshots to keep": 3 });
+    await admin.apply();
+    await admin.configure("search", "Labels");
+    await admin.add("New label", "team", { team: "web" });
     await admin.look("labels");
-    await admin.apply("Set labels");
+    await admin.apply();
     const { labels, spec } = await api("GET", "/v1/clusters/search");
     assert.deepEqual(labels, [{ key: "team", value: "web" }]);
     assert.equal(spec.policies.snapshots.keep, 3);
@@ -137,7 +140,7 @@ export default {
     await elasticsearch("orders", "PUT", "/baskets/basket/1?refresh=true", { items: 2 });
     await finish("POST", "/v1/clusters/orders/repositories", { repository: "backups" });
     await finish("POST", "/v1/clusters/orders/snapshots", { repository: "backups", snapshot: "tuesday" });
-    await admin.open("Clusters", "orders", "Snapshots");
+    await admin.open("Clusters", "orders", "Contents", "Snapshots");
     await admin.press("Restore", admin.row("tuesday"));
     await admin.press("Into a new cluster");
     await admin.look("restore-into");
@@ -154,8 +157,8 @@ export default {
     await admin.submit("Set billing terms");
     await admin.sees("12.5 %", admin.fact("Discount"));
     await admin.press("Book credit or charge");
-    await admin.submit("Book", { Amount: 1.5, "Text on the invoice": "Outage", Reason: "Agreed" });
-    await admin.sees(/-€1\.50/, admin.row("Outage"));
+    await admin.submit("Book", { Amount: 1.5, "Text on the invoice": "Goodwill", Reason: "Agreed" });
+    await admin.sees(/-€1\.50/, admin.row("Goodwill"));
     await admin.look("terms");
     await admin.follow("Exports");
     await admin.look("all-exports");

@@ -39,28 +39,26 @@ async function openFollower(name) {
 }
 
 export default {
-  async "engines have titles, and the server refuses a forbidden upgrade"() {
+  async "engines have titles, and a forbidden upgrade is not offered"() {
     await open();
     await operator.sees("Elasticsearch 2.3.3", operator.row("orders"));
-    await open("orders", "Change", "Upgrade");
-    await operator.fill({ Version: "OpenSearch 2.19.1" });
+    await open("orders", "Maintenance", "Upgrade");
     await operator.sees(
-      operator.reads(/no upgrade.*cluster copy/, /不支持从.*cluster copy/),
-      operator.area.getByRole("alert"),
+      operator.say("The catalogue has no upgrade for {version}.", { version: "Elasticsearch 2.3.3" }),
     );
     await operator.look("upgrade-refused");
   },
 
   async "an old engine says that it has no security"() {
-    await open("orders", "Security");
+    await operator.configure("orders", "Security");
     await operator.sees(UNSECURED);
     await operator.sees(
       operator.say("{version} has no TLS or users in this installation.", { version: "Elasticsearch 2.3.3" }),
     );
-    await operator.misses(operator.find("button", "Turn security on"));
-    await operator.follow("Set proxies");
+    await operator.misses(operator.input("Require TLS and passwords"));
+    await operator.toggle("Proxies");
     await operator.fill({ "Number of proxies": 1 });
-    await operator.apply("Set proxies");
+    await operator.apply();
     await open("orders");
     assert.equal(paste(await shownCommand()), 201);
   },
@@ -86,8 +84,8 @@ export default {
     assert(spec.security);
     assert.deepEqual(spec.node_groups.flatMap(({ roles }) => roles).sort(), ["cold", "hot", "master", "warm"]);
     await operator.follow("Scale");
-    await operator.input("Number of nodes").waitFor();
-    await operator.follow("Delete");
+    await operator.input("Number of nodes").nth(2).waitFor();
+    await operator.walk("Maintenance", "Delete");
     await applyWithName("tiers", "Delete cluster");
   },
 
@@ -95,7 +93,7 @@ export default {
     await fillNewCluster({ Name: "spare", Version: "Elasticsearch 2.3.3" });
     await operator.sees(UNSECURED);
     await operator.apply("Create cluster");
-    await open("spare", "Change", "Copy or standby");
+    await open("spare", "Maintenance", "Copy or standby");
     await operator.fill({
       "Source cluster": "A cluster outside ESaaS",
       "URL of the source": "http://old.example:9200",
@@ -111,7 +109,7 @@ export default {
     await operator.apply("Start standby");
     await openFollower("spare");
     await operator.sees(/20 MiB/, operator.fact("Rate limit"));
-    await open("spare", "Change", "Rate limit");
+    await open("spare", "Maintenance", "Rate limit");
     await operator.fill({ "Rate limit (MiB a second)": "" });
     await operator.apply("Set the rate limit");
     await openFollower("spare");
@@ -124,7 +122,7 @@ export default {
     await operator.fill({ "Detach: keep the data as an independent cluster": true });
     await applyWithName("spare", "Detach cluster");
     await elasticsearch("spare", "DELETE", "/notes");
-    await open("spare", "Change", "Copy or standby");
+    await open("spare", "Maintenance", "Copy or standby");
     await operator.fill({ "Source cluster": "orders" });
     await operator.apply("Copy and switch");
     await operator.sees("Move the address");
@@ -159,7 +157,7 @@ export default {
   async "force a switch while the source is closed"() {
     await openFollower("spare");
     await api("POST", "/v1/clusters/orders/suspend", {});
-    await operator.sees(/copy is retried|复制受阻/);
+    await operator.sees(/copy is retried|复制会自动重试/);
     await operator.follow("Switch");
     await operator.fill({ "Force: do not wait for the source": true });
     await applyWithName("spare", "Force the switch");
@@ -178,64 +176,63 @@ export default {
     assert.equal(paste(await shownCommand()), 201);
     await until("both documents", async () => (await elasticsearch("spare", "GET", "/notes/_count")).count === 2);
     await operator.look("released");
-    await operator.follow("Change");
-    assert.deepEqual(await operator.find("navigation", "Change").getByRole("link").allTextContents(), [
-      operator.say("Proxies"),
-      operator.say("Protection"),
-      operator.say("Delete"),
-    ]);
+    await operator.follow("Configuration");
+    assert.deepEqual(
+      await operator.area.locator("summary h2").allTextContents(),
+      ["Proxies", "Maintenance windows", "Protection"].map((name) => operator.say(name)),
+    );
   },
 
   async "a current engine is secured, without proxy users"() {
     await fillNewCluster({ Name: "vault", Version: "Elasticsearch 8.19.0" });
     await operator.apply("Create cluster");
-    await open("vault", "Change", "Proxies");
+    await operator.configure("vault", "Proxies");
     await operator.input("Number of proxies").waitFor();
-    await operator.misses(operator.find("button", "Add user"));
+    await operator.misses(operator.input("New proxy user"));
+    await operator.walk("Maintenance", "Keystore");
   },
 
   async "add a user, and paste the command"() {
     await open("vault", "First add a user who may write");
-    await operator.press("Add user");
-    await operator.fill({ "User name": "app@shop", Password: "short" });
+    await operator.add("New user", "app@shop", { Role: "Writer", Password: "short" });
     await operator.sees(operator.reads("8 to 72", "8 至 72"), operator.area.getByRole("alert"));
     await operator.fill({ Password: "first password" });
     await operator.look("add-user");
-    await operator.apply("Add user");
+    await operator.apply();
     await open("vault");
     const file = "vault-ca.pem";
     writeFileSync(`${downloads}/${file}`, await operator.download(operator.say("Download {file}", { file })));
     assert.equal(paste(await shownCommand(), "first password"), 201);
     await operator.look("secured");
-    await viewer.open("Clusters", "vault", "Security");
-    await viewer.sees("Writer", viewer.row("app@shop"));
+    await viewer.configure("vault", "Security");
+    assert.equal(await viewer.input("Role").inputValue(), "writer");
     await viewer.misses(viewer.area.getByRole("button"));
     await viewer.look("security");
   },
 
   async "change and remove the user"() {
     const command = await shownCommand();
-    await operator.follow("Security");
-    await operator.press("Edit");
+    await operator.configure("vault", "Security");
     await operator.fill({ Role: "Reader", "New password": "second password" });
-    await operator.apply("Save user {name}", { name: "app@shop" });
+    await operator.apply();
     assert.equal(paste(command, "second password"), 403);
-    await open("vault", "Security");
-    await operator.press("Remove");
-    await operator.apply("Remove user {name}", { name: "app@shop" });
+    await operator.configure("vault", "Security");
+    await operator.remove("app@shop");
+    await operator.apply();
     assert.equal(paste(command, "second password"), 401);
   },
 
   async "turn security off, and see what turning it on would do"() {
-    await open("vault", "Security");
-    await operator.press("Turn security off");
-    await applyWithName("vault", "Turn security off");
+    await operator.configure("vault", "Security");
+    await operator.fill({ "Require TLS and passwords": false });
+    await operator.sees("Yes", operator.fact("Access is widened"));
+    await applyWithName("vault");
     await open("vault");
     await operator.sees(UNSECURED);
     assert.equal(paste(await shownCommand()), 201);
-    await operator.follow("Security");
-    await operator.press("Turn security on");
-    await operator.sees("1", operator.fact("Nodes that restart at once"));
+    await operator.configure("vault", "Security");
+    await operator.fill({ "Require TLS and passwords": true });
+    await operator.sees("The whole cluster", operator.fact("Outage"));
     await operator.look("security-on");
   },
 };

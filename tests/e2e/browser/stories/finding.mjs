@@ -11,7 +11,8 @@ const label = (value) => api("PATCH", "/v1/clusters/orders/labels", { labels: [{
 
 /** Opens every tab of every area that the person is offered, and those of a cluster. */
 async function visitEverything(person, check = () => {}) {
-  const addresses = (within) => within.locator("nav.tabs a").evaluateAll((links) => links.map((link) => link.href));
+  const addresses = (within) =>
+    within.locator("nav:is(.tabs, .menu) a").evaluateAll((links) => links.map((link) => link.href));
   const pending = new Set(await addresses(person.header));
   pending.add([...pending][0].replace("/clusters", "/clusters/orders"));
   for (const address of pending) {
@@ -35,7 +36,9 @@ export default {
   async "page through the fleet, with what needs attention on top"() {
     await createWaitingClusters(52);
     await hasRows(50);
-    await admin.sees("Blocked", admin.find("region", "Needs attention"));
+    const blocked = admin.find("region", "Needs attention").getByRole("listitem").filter({ hasText: "archive-" });
+    await admin.sees("Warning", blocked);
+    await admin.sees(admin.reads("No agent has room for the node", "没有主机能容纳该节点"), blocked);
     await admin.look("fleet-attention");
     await admin.press("Next");
     await hasRows(3);
@@ -118,16 +121,19 @@ export default {
     await admin.follow("Back to now", admin.header);
   },
 
-  async "create a cluster with dedicated masters, and choose the group to scale"() {
+  async "create a cluster with dedicated masters, and see the size that the server gave them"() {
     await admin.open("Clusters", "Create cluster");
     await admin.area.getByRole("radio", { name: admin.say("Large") }).check();
     await admin.fill({ Name: "videos", Tenant: "media", "Add three dedicated masters": true });
-    await admin.sees("6", admin.fact("Nodes added"));
+    await admin.sees(
+      admin.reads(/\b6 nodes are placed and started/, "将为 6 个节点分配主机并启动"),
+      admin.find("region", "What will happen"),
+    );
     await admin.press("Create cluster");
     await admin.follow("Correct");
-    await admin.input("Node group").selectOption("master");
-    await until("the masters' size", async () => (await admin.input("Memory (GiB)").inputValue()) === "1");
-    await admin.follow("Delete");
+    const masters = admin.area.getByRole("group", { name: "master", exact: true });
+    assert.equal(await admin.input("Memory (GiB)", masters).inputValue(), "0.5");
+    await admin.walk("Maintenance", "Delete");
     await admin.confirm("videos");
     await admin.apply("Delete cluster");
   },

@@ -38,7 +38,7 @@ export default {
     const command = await operator.page.evaluate(() => navigator.clipboard.readText());
     assert(JSON.parse(execSync(`${command} --silent --noproxy '*'`)).created);
     await viewer.follow("search");
-    await viewer.follow("Shards");
+    await viewer.walk("Contents", "Shards");
     await viewer
       .row("notes")
       .getByRole("img", { name: viewer.say("Missing") })
@@ -48,16 +48,20 @@ export default {
   },
 
   async "a viewer is offered no change"() {
-    await viewer.misses(viewer.find("link", "Change").or(viewer.area.getByRole("switch")));
+    await viewer.follow("Configuration");
+    assert(await viewer.input("Number of nodes").isDisabled());
+    await viewer.misses(viewer.area.getByRole("button").or(viewer.area.getByRole("switch")));
+    await viewer.look("configuration-viewer");
+    await viewer.walk("Contents", "Shards");
   },
 
   async "scale, while the colleague sees the replicas arrive"() {
     await operator.follow("Scale");
     await operator.fill({ "Number of nodes": 2, "Reason (optional)": MARKUP });
     await operator.sees("€25.70 → €44.09", operator.fact("Per month"));
-    await operator.sees("1", operator.fact("Nodes added"));
+    await operator.sees("None", operator.fact("Outage"));
     await operator.look("scale");
-    await operator.apply("Scale to {count} {node|nodes}", { count: 2 });
+    await operator.apply();
     await operator.sees(MARKUP, operator.fact("Reason"));
     await operator.sees(operator.reads(/data-1 .*joined/, /data-1 已加入/), operator.find("region", "Timeline"));
     await operator.look("operation");
@@ -70,17 +74,18 @@ export default {
   async "see the cluster as it was before, read-only"() {
     await operator.follow("See the cluster before this change");
     await operator.sees(operator.say("now: {value}", { value: "2 / 2" }), operator.fact("Nodes"));
-    await operator.misses(operator.find("link", "Change").or(operator.area.getByRole("switch")));
+    await operator.misses(operator.find("link", "Scale").or(operator.area.getByRole("switch")));
     await operator.look("overview-past");
     await operator.follow("Back to now", operator.header);
     await operator.look("overview");
   },
 
   async "protect the cluster from deletion"() {
-    await operator.open("Clusters", "search", "Change", "Protection");
-    await operator.apply("Protect from deletion");
+    await operator.configure("search", "Protection");
+    await operator.fill({ "Protect from deletion": true });
+    await operator.apply();
     await viewer.sees("Protected", viewer.page.locator(".page-head"));
-    await operator.open("Clusters", "search", "Change", "Delete");
+    await operator.open("Clusters", "search", "Maintenance", "Delete");
     await operator.sees("This cluster is protected from deletion.");
   },
 

@@ -8,6 +8,7 @@ const shopAdmin = await Person.signedIn("shop-admin");
 const operator = await Person.signedIn("operator");
 const viewer = await Person.signedIn("viewer", { language: otherLanguage, width: 360 });
 
+const HUNG = /hung while it planned|制定计划时卡住/;
 const PROTECTED = "This cluster is protected from deletion.";
 const IMMEDIATE = "This deletes the cluster with all its data. It cannot be undone.";
 const KEPT = "This deletes the cluster. It can be undeleted for {time}, and its disk is billed meanwhile.";
@@ -38,10 +39,11 @@ const hasNotes = (cluster, index) =>
 
 export default {
   async "a cluster is set aside, and only an administrator of all tenants reinstates it"() {
-    await admin.sees("Set aside", admin.find("region", "Needs attention"));
+    await admin.sees("Set aside", admin.row("orders"));
+    for (const text of ["orders", "Critical", HUNG]) await admin.sees(text, admin.find("region", "Needs attention"));
     await admin.look("fleet-set-aside");
     await shopAdmin.open("Clusters", "orders");
-    await shopAdmin.sees(/hung while it planned|制定计划时卡住/, shopAdmin.area.getByRole("alert"));
+    await shopAdmin.sees(HUNG, shopAdmin.area.locator(".conditions"));
     await shopAdmin.misses(shopAdmin.find("button", "Reinstate cluster"));
     await admin.follow("orders");
     await admin.find("button", "Reinstate cluster").waitFor();
@@ -49,28 +51,30 @@ export default {
     await admin.press("Reinstate cluster");
     await admin.look("reinstate");
     await admin.submit("Reinstate cluster");
-    await shopAdmin.sees("The cluster is healthy: every shard has all its copies.");
+    await shopAdmin.sees("Every shard has all its copies.");
     await shopAdmin.misses(head(shopAdmin).getByText(shopAdmin.say("Set aside")));
   },
 
   async "protect a cluster, and end that"() {
-    await open("orders", "Change", "Protection");
+    await operator.configure("orders", "Protection");
     await operator.look("protection");
-    await operator.apply("Protect from deletion");
+    await operator.fill({ "Protect from deletion": true });
+    await operator.apply();
     await viewer.sees("Protected", viewer.row("orders"));
     await viewer.look("fleet-protected");
-    await open("orders", "Change", "Delete");
+    await open("orders", "Maintenance", "Delete");
     await operator.sees(PROTECTED);
     await operator.sees("Protected", head(operator));
     await operator.misses(operator.find("button", "Delete cluster"));
     await operator.look("delete-protected");
     await operator.follow("End protection from deletion");
-    await operator.apply("End protection from deletion");
+    await operator.fill({ "Protect from deletion": false });
+    await operator.apply();
     await viewer.misses(viewer.row("Protected"));
   },
 
   async "without a retention a delete is immediate, unless it asks for a time"() {
-    await open("orders", "Change", "Delete");
+    await open("orders", "Maintenance", "Delete");
     await operator.sees(IMMEDIATE);
     await operator.sees("€25.70 → €0.00", operator.fact("Per month"));
     await operator.look("delete-now");
@@ -103,7 +107,7 @@ export default {
 
   async "an operator's delete is kept"() {
     await addNote("orders", "notes");
-    await open("orders", "Change", "Delete");
+    await open("orders", "Maintenance", "Delete");
     await operator.sees(operator.say(KEPT, { time: timeOf(operator, 7, "day") }));
     assert(await choice(operator, "Destroy at once").isDisabled());
     await operator.look("delete-kept");
@@ -118,9 +122,9 @@ export default {
     await operator.sees("Deleted", head(operator));
     await operator.sees(operator.reads("The cluster was deleted.", "集群已删除"), operator.row("orders.data-0"));
     await operator.look("deleted");
-    await open("orders", "Change", "Delete");
+    await open("orders", "Maintenance", "Delete");
     await operator.sees(/Only an administrator can destroy|只有管理员可以提前销毁/);
-    await shopAdmin.open("Clusters", "orders", "Change", "Delete");
+    await shopAdmin.open("Clusters", "orders", "Maintenance", "Delete");
     await shopAdmin.sees(IMMEDIATE);
   },
 
@@ -153,7 +157,7 @@ export default {
   async "a standby shows its lag, its limit and each index that it cannot copy"() {
     const { spec } = await api("GET", "/v1/clusters/orders");
     await change("POST", "/v1/clusters", { name: "spare", tenant: "shop", spec });
-    await open("spare", "Change", "Copy or standby");
+    await open("spare", "Maintenance", "Copy or standby");
     await operator.fill({
       "Source cluster": "orders",
       "Keep following as a standby, without switching": true,

@@ -8,17 +8,18 @@ const password = randomUUID();
 
 export default {
   async "add a proxy with a user"() {
-    await operator.open("Clusters", "orders", "Change", "Kibana", "Add proxies first");
-    await operator.press("Add user");
-    await operator.fill({ "Number of proxies": 1, "User name": "reader", "New password": password });
+    await operator.configure("orders", "Proxies");
+    await operator.fill({ "Number of proxies": 1 });
+    await operator.add("New proxy user", "reader", { Password: password });
     await operator.look("proxies");
-    await operator.apply("Set proxies");
+    await operator.apply();
   },
 
   async "install Kibana and reach it from the overview"() {
-    await operator.open("Clusters", "orders", "Change", "Kibana");
+    await operator.configure("orders", "Kibana");
+    await operator.fill({ "Install Kibana": true });
     await operator.look("kibana");
-    await operator.apply("Install {name}", { name: "Kibana" });
+    await operator.apply();
     await operator.follow("orders");
     const status = `${await operator.find("link", "Open Kibana").getAttribute("href")}/api/status`;
     assert.equal((await fetch(status)).status, 401);
@@ -30,8 +31,9 @@ export default {
   },
 
   async "remove Kibana"() {
-    await operator.open("Clusters", "orders", "Change", "Kibana");
-    await operator.apply("Remove {name}", { name: "Kibana" });
+    await operator.configure("orders", "Kibana");
+    await operator.fill({ "Install Kibana": false });
+    await operator.apply();
     await operator.follow("orders");
     await operator.fact("Proxies").waitFor();
     await operator.misses(operator.fact("Kibana"));

@@ -7,7 +7,7 @@ let person;
 export default {
   async "find the one error line"() {
     person = await Person.signedIn("on-call");
-    await person.open("Clusters", "search", "Search");
+    await person.open("Clusters", "search", "Contents", "Search");
     await person.fill({ Indices: "logs" });
     await person.area.getByRole("search").getByRole("button").click();
     const fields = person.find("region", "Fields");
@@ -46,18 +46,17 @@ export default {
     await person.follow("Lifecycle");
     await person.sees("Takes writes");
     await person.look("lifecycle");
-    await person.press("Edit");
+    await person.follow("Edit rules");
     await person.fill({ "Roll over at (GiB)": "", "Delete the oldest beyond (GiB)": "0.001" });
     await person.sees(/\.ds-logs-.*000001/);
     await person.look("lifecycle-rule");
-    await person.page.keyboard.press("Escape");
   },
 
   async "the template is as declared, and the reads are audited"() {
-    await person.follow("Templates");
+    await person.walk("Contents", "Templates");
     await person.sees("As declared");
     await person.look("templates");
-    await person.follow("Audit");
+    await person.walk("History", "Audit");
     await person.fill({ Change: "Read documents" });
     await person.row("Read documents").first().waitFor();
   },

@@ -26,7 +26,7 @@ export default {
   },
 
   async "what happened to a cluster"() {
-    await admin.open("Clusters", "demo", "Timeline");
+    await admin.open("Clusters", "demo", "History");
     await keep("timeline");
   },
 };

@@ -11,6 +11,7 @@ const viewer = await Person.signedIn("viewer", { language: otherLanguage, width:
 const startsAt = new Date().toISOString();
 
 const open = (...links) => operator.open("Clusters", "orders", ...links);
+const policies = async () => (await api("GET", `${ORDERS}/definition`)).autoscaling;
 const chart = (title) => operator.find("figure", title);
 const throttle = async () =>
   (await elasticsearch("orders", "GET", "/_cluster/settings?flat_settings")).persistent[THROTTLE];
@@ -42,7 +43,8 @@ async function endSilence(person) {
 export default {
   async "an alert arrives, and leads to its timeline"() {
     await report("firing");
-    await operator.sees("An alert is firing");
+    await operator.sees("95%", operator.find("region", "Needs attention"));
+    await operator.follow("Alerts and silences");
     await operator.sees("95%", operator.row("EsaasDiskAlmostFull"));
     await operator.misses(operator.row("EsaasSinkStalled"));
     await operator.look("fleet-alerts");
@@ -79,15 +81,15 @@ export default {
     await until("a stored inspection", async () =>
       (await api("GET", `${ORDERS}/advice/history`)).items.some(({ check }) => check === "recovery_throttled"),
     );
-    await viewer.follow("Advice");
+    await viewer.walk("Monitoring", "Advice");
     await viewer.sees(THROTTLE);
     await viewer.misses(viewer.find("button", "Preview the repair"));
     await viewer.look("advice");
-    await open("Advice");
+    await open("Monitoring", "Advice");
     await operator.sees("Still open", operator.row(/throttled|限速/));
     await operator.look("advice");
     await operator.press("Preview the repair", operator.area.getByRole("listitem").filter({ hasText: THROTTLE }));
-    await operator.sees("You can undo this afterwards.");
+    await operator.sees("Yes", operator.fact("Can be undone"));
     await operator.look("repair");
     await operator.apply("Repair");
     assert.equal(await throttle(), "40mb");
@@ -97,42 +99,45 @@ export default {
   },
 
   async "set a policy, and accept its advice"() {
-    await open("Autoscaling");
-    await operator.press("Set autoscaling");
-    await operator.fill({ "Fewest nodes": 2, "Most nodes": 1, "CPU (%)": "", "Monthly budget": "900.50" });
+    await open("Configuration");
+    await operator.fill({
+      Autoscaling: true,
+      "Fewest nodes": 2,
+      "Most nodes": 1,
+      "Disk (%)": 70,
+      "Monthly budget": "900.50",
+    });
     await operator.press("Add quiet hours");
-    await operator.press("Save policy");
     await operator.input("Most nodes").and(operator.page.locator("[aria-invalid=true]")).waitFor();
     await operator.look("policy");
-    await operator.submit("Save policy", { "Most nodes": 3, "Grow after (minutes)": 0.1 });
-    await operator.sees("22:00–06:00", operator.fact("Quiet hours"));
-    await operator.press("Edit policy");
+    await operator.fill({ "Most nodes": 3, "Grow after (minutes)": 0.1 });
+    await operator.save();
+    assert.deepEqual((await policies()).data.quiet_hours, [{ from: "22:00", until: "06:00" }]);
     await operator.press("Remove");
-    await operator.submit("Save policy");
-    await operator.sees("900.50", operator.fact("Monthly budget"));
+    await operator.save();
+    assert.equal((await policies()).data.budget, "900.50");
+    await open();
     const advice = ["Advice: scale group {group} from {before} to {after}.", { group: "data", before: 1, after: 2 }];
     await operator.sees(operator.say(...advice));
     await operator.look("autoscaling");
     await operator.press("Preview");
-    await operator.sees("1", operator.fact("Nodes added"));
+    await operator.sees("€25.70 → €44.09", operator.fact("Per month"));
     await operator.press("Close");
-    await viewer.follow("Autoscaling");
     await viewer.sees(viewer.say(...advice));
-    await viewer.misses(viewer.area.getByRole("button"));
+    await viewer.misses(viewer.find("button", "Preview"));
     await viewer.look("autoscaling");
     await operator.open("Clusters");
-    await operator.sees("Scaling advice");
-    await operator.follow("orders");
+    await operator.follow("Advice", operator.find("region", "Needs attention"));
     await operator.apply("Scale to {count} {node|nodes}", { count: 2 });
-    await open("Autoscaling");
-    await operator.press("Turn autoscaling off");
-    await operator.submit("Turn autoscaling off");
-    await operator.sees("Autoscaling is off.");
+    await open("Configuration");
+    await operator.fill({ Autoscaling: false });
+    await operator.save();
+    assert.deepEqual(await policies(), {});
   },
 
   async "add, update and remove a companion, which is no node"() {
     await open("Add a companion");
-    await operator.fill({ Kind: "reporter" });
+    await operator.add("New companion", "reporter", { Kind: "reporter", "Kafka cluster": "logs" });
     await operator.fill({ title: "Not Lower Case", Topics: "orders, returns" });
     await operator.sees(
       operator.reads("must be one line that matches", "的单行文本"),
@@ -140,10 +145,10 @@ export default {
     );
     await operator.fill({ title: "daily" });
     await operator.look("companion");
-    await operator.apply("Add {name}", { name: "reporter" });
+    await operator.apply();
     await open("Edit");
     await operator.fill({ title: "weekly", Instances: 2 });
-    await operator.apply("Update {name}", { name: "reporter" });
+    await operator.apply();
     await open();
     await operator.sees(operator.say("{healthy} of {count} healthy", { healthy: 2, count: 2 }));
     await operator.sees("title=weekly", operator.fact("reporter"));
@@ -151,24 +156,19 @@ export default {
     await operator.look("overview-companion");
     await operator.open("Clusters");
     await operator.sees("2 / 2", operator.row("orders"));
-    await open("Autoscaling");
-    await operator.press(
-      "Set autoscaling",
-      operator.find("region", operator.say("Node group: {name}", { name: "reporter" })),
-    );
-    await operator.submit("Save policy", { "Kafka lag (messages)": 500 });
-    await operator.sees("500", operator.fact("Targets"));
-    await open("Add a companion");
-    await operator.fill({ Kind: "reporter" });
-    await operator.sees("A companion has this name already. Choose another.");
-    await operator.fill({ Companion: "reporter" });
-    await operator.press(operator.say("Remove {name}", { name: "reporter" }));
-    await operator.apply("Remove {name}", { name: "reporter" });
+    await open("Edit");
+    await operator.fill({ Autoscaling: true, "Fewest nodes": 2, "Most nodes": 4, "Kafka lag (messages)": 500 });
+    await operator.save();
+    assert.equal((await policies()).reporter.lag, 500);
+    await operator.fill({ "New companion": "reporter" });
+    await operator.sees("This name is taken.");
+    await operator.remove("reporter");
+    await operator.apply();
     assert.deepEqual((await api("GET", `${ORDERS}/companions`)).items, []);
   },
 
   async "charts refresh, and their range is in the address"() {
-    await open("Metrics");
+    await open("Monitoring");
     await operator.sees("the controller's history");
     await operator.press("15 minutes");
     await operator.page.reload();
@@ -179,7 +179,7 @@ export default {
     await operator.sees(/^2$/, chart("Documents, with replicas"));
     await operator.misses(chart("Kafka messages"));
     await operator.look("metrics");
-    await viewer.follow("Metrics");
+    await viewer.follow("Monitoring");
     await viewer.look("metrics");
   },
 
@@ -205,13 +205,13 @@ export default {
     const at = new Date(Date.now() - 86_400_000).toISOString();
     await operator.page.evaluate((hash) => (location.hash = hash), `/clusters/orders/metrics?at=${at}`);
     await operator.sees("A cluster is measured while it is open and its nodes answer.");
-    await operator.follow("Advice");
+    await operator.walk("Monitoring", "Advice");
     await operator.sees("This is observed live and has no history.");
     await operator.misses(operator.area.getByRole("alert").or(operator.row(/throttled|限速/)));
   },
 
   async "the tenant's log has its silences and policies"() {
-    await viewer.follow("Audit");
+    await viewer.walk("History", "Audit");
     for (const action of ["Silence alert", "End silence", "Set autoscaling"])
       await viewer.row(action).first().waitFor();
   },

@@ -5,7 +5,7 @@ import { elasticsearch } from "../setup.mjs";
 export default {
   async "read a node's log while it grows"() {
     const viewer = await Person.signedIn("viewer");
-    await viewer.open("Clusters", "orders", "Node logs");
+    await viewer.open("Clusters", "orders", "Monitoring", "Node logs");
     await viewer.sees(/\] started/);
     await elasticsearch("orders", "PUT", "/receipts", { settings: { number_of_shards: 4, number_of_replicas: 0 } });
     await viewer.sees("[receipts] creating index");

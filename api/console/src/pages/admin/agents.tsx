@@ -19,6 +19,7 @@ import { Status } from "../../ui/status";
 import type { Column } from "../../ui/table";
 import { Downtime, stageText } from "../campaigns/downtime";
 import { CampaignLink } from "../campaigns/link";
+import { Impact } from "../change/consequences";
 import { Fit } from "../change/fit";
 import { RebootForm } from "./reboot_form";
 
@@ -108,9 +109,10 @@ function Evacuation({ agent }: { agent: string }) {
       onSubmit={() => send("evacuate_agent", { agent }, { reason })}
     >
       <Loaded query={outlook}>
-        {({ fit, consequences = [] }) => (
+        {({ fit, impact, consequences = [] }) => (
           <>
             <Fit fit={fit} />
+            <Impact of={impact} />
             <Sentences of={consequences} />
           </>
         )}

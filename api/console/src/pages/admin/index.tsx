@@ -16,17 +16,17 @@ import { Tenants } from "./tenants";
 import { Tokens } from "./tokens";
 
 const TABS: (Tab & { needs: Route; View: FunctionComponent })[] = [
-  { id: "tenants", label: "Tenants", group: "Business lines", needs: "list_tenants", View: Tenants },
-  { id: "quotas", label: "Quotas", group: "Business lines", needs: "get_quota", View: Quotas },
-  { id: "retention", label: "Retention", group: "Business lines", needs: "get_retention", View: Retention },
-  { id: "prices", label: "Price lists", group: "Business lines", needs: "list_price_lists", View: PriceLists },
-  { id: "people", label: "People", group: "Access", needs: "list_people", View: People },
-  { id: "tokens", label: "Tokens", group: "Access", needs: "list_tokens", View: () => <Tokens /> },
-  { id: "agents", label: "Agents", group: "Machines", needs: "list_agents", View: Agents },
-  { id: "reservations", label: "Reservations", group: "Machines", needs: "get_ledger", View: Reservations },
-  { id: "sinks", label: "Sinks", group: "Installation", needs: "list_sinks", View: Sinks },
-  { id: "backups", label: "Backups", group: "Installation", needs: "list_backups", View: Backups },
-  { id: "doctor", label: "Doctor", group: "Installation", needs: "list_findings", View: Doctor },
+  { id: "tenants", label: "Tenants", needs: "list_tenants", View: Tenants },
+  { id: "quotas", label: "Quotas", needs: "get_quota", View: Quotas },
+  { id: "retention", label: "Retention", needs: "get_retention", View: Retention },
+  { id: "prices", label: "Price lists", needs: "list_price_lists", View: PriceLists },
+  { id: "people", label: "People", needs: "list_people", View: People },
+  { id: "tokens", label: "Tokens", needs: "list_tokens", View: () => <Tokens /> },
+  { id: "agents", label: "Agents", needs: "list_agents", View: Agents },
+  { id: "reservations", label: "Reservations", needs: "get_ledger", View: Reservations },
+  { id: "sinks", label: "Sinks", needs: "list_sinks", View: Sinks },
+  { id: "backups", label: "Backups", needs: "list_backups", View: Backups },
+  { id: "doctor", label: "Doctor", needs: "list_findings", View: Doctor },
 ];
 
 export default function AdminPage({ tab }: { tab?: string }) {

@@ -1,20 +1,20 @@
 // A cluster's calendar: when campaigns may change it, and what they have planned.
 import { may } from "../../api/access";
-import { send, session } from "../../api/client";
+import { session } from "../../api/client";
 import { useQuery } from "../../api/query";
 import type { Schema } from "../../api/types";
 import { t } from "../../i18n";
 import { time } from "../../i18n/format";
 import { href } from "../../router";
-import { DialogButton } from "../../ui/dialog";
 import { Loaded, Notice } from "../../ui/feedback";
 import { Section } from "../../ui/layout";
 import { Said } from "../../ui/sentences";
 import { Table, type Column } from "../../ui/table";
 import { CampaignLink } from "../campaigns/link";
 import type { ClusterProps } from "../cluster/model";
+import { EditLink } from "../configuration/link";
 import { FreezeButton, freezeColumns, liftButton } from "./freezes";
-import { WindowList, WindowsForm } from "./windows";
+import { WindowList } from "./windows";
 
 type Calendar = Schema<"calendar">;
 
@@ -57,7 +57,7 @@ function Opening({ calendar: { is_open, opens_at } }: { calendar: Calendar }) {
   );
 }
 
-function Sections({ calendar }: { calendar: Calendar }) {
+function Sections({ calendar, ...props }: ClusterProps & { calendar: Calendar }) {
   const { cluster, tenant, windows, windows_of, freezes, planned } = calendar;
   return (
     <>
@@ -70,17 +70,7 @@ function Sections({ calendar }: { calendar: Calendar }) {
         actions={
           <>
             <a href={href("/campaigns/calendar", { tenant })}>{t("The tenant's calendar")}</a>
-            <DialogButton
-              label={t("Edit windows")}
-              title={`${t("Edit windows")} · ${cluster}`}
-              needs="set_cluster_windows"
-            >
-              <WindowsForm
-                windows={windows}
-                hint={t("Without windows of its own, the cluster has its tenant's.")}
-                save={(body) => send("set_cluster_windows", { cluster }, body)}
-              />
-            </DialogButton>
+            <EditLink {...props} section="windows" label={t("Edit windows")} />
           </>
         }
       >
@@ -118,5 +108,9 @@ function Sections({ calendar }: { calendar: Calendar }) {
 export default function ClusterCalendar({ cluster }: ClusterProps) {
   // Events of its tenant, of the fleet and of campaigns matter too.
   const query = useQuery("list_calendars", { cluster: cluster.name }, { cluster: "" });
-  return <Loaded query={query}>{({ items: [calendar] }) => calendar && <Sections calendar={calendar} />}</Loaded>;
+  return (
+    <Loaded query={query}>
+      {({ items: [calendar] }) => calendar && <Sections cluster={cluster} calendar={calendar} />}
+    </Loaded>
+  );
 }

@@ -8,7 +8,7 @@ import { Form } from "../../ui/form";
 type Windows = Schema<"model.Windows">;
 
 const DAYS = ["mon", "tue", "wed", "thu", "fri", "sat", "sun"];
-const BLANK = { days: ["sat", "sun"], from: "02:00", until: "06:00" };
+export const BLANK_WINDOW = { days: ["sat", "sun"], from: "02:00", until: "06:00" };
 
 /** 2024 began on a Monday. */
 const dayName = (day: string) => utcWeekday(Date.UTC(2024, 0, 1 + DAYS.indexOf(day)));
@@ -28,19 +28,37 @@ export function WindowList({ windows }: { windows?: Windows }) {
   );
 }
 
-function Days({ value, onValue }: Binding<string[]>) {
+/** No days are every day, so the last one cannot be taken away. */
+function Days({ value: days, onValue }: Binding<string[]>) {
+  const value = days?.length ? days : DAYS;
   return (
     <div class="days row" role="group" aria-label={t("Days")}>
       {DAYS.map((day) => (
         <Checkbox
           label={dayName(day)}
           value={value.includes(day)}
+          disabled={String(value) === day}
           onValue={(on) => onValue(DAYS.filter((one) => (one === day ? on : value.includes(one))))}
         />
       ))}
     </div>
   );
 }
+
+export const WindowRows = (items: Binding<Windows["items"]>) => (
+  <>
+    <p class="quiet">{t("A window lasts at least 30 minutes, and belongs to the day on which it opens.")}</p>
+    <Rows label={t("Maintenance windows")} add={t("Add window")} blank={BLANK_WINDOW} {...items}>
+      {(bind) => (
+        <>
+          <Days {...bind("days")} />
+          <Input type="time" label={t("Opens")} required {...bind("from")} />
+          <Input type="time" label={t("Closes")} required {...bind("until")} />
+        </>
+      )}
+    </Rows>
+  </>
+);
 
 interface FormProps {
   windows?: Windows;
@@ -51,31 +69,14 @@ interface FormProps {
 
 export function WindowsForm({ windows, hint, save }: FormProps) {
   const [values, bind] = useFields({
-    items: windows?.items.length ? windows.items : [BLANK],
+    items: windows?.items.length ? windows.items : [BLANK_WINDOW],
     time_zone: windows?.time_zone || Intl.DateTimeFormat().resolvedOptions().timeZone,
     reason: "",
   });
-  // The server would take a window without days for a daily one.
-  const lacksDays = values.items.some(({ days }) => days.length === 0);
   return (
-    <Form action={t("Save windows")} disabled={lacksDays} onSubmit={() => save(values)}>
-      <p>
-        {t("A window lasts at least 30 minutes, and belongs to the day on which it opens.")} {hint}
-      </p>
-      <Rows label={t("Maintenance windows")} add={t("Add window")} blank={BLANK} {...bind("items")}>
-        {(bind) => (
-          <>
-            <Days {...bind("days")} />
-            <Input type="time" label={t("Opens")} required {...bind("from")} />
-            <Input type="time" label={t("Closes")} required {...bind("until")} />
-          </>
-        )}
-      </Rows>
-      {lacksDays && (
-        <p class="invalid" role="alert">
-          {t("Choose at least one day for each window.")}
-        </p>
-      )}
+    <Form action={t("Save windows")} onSubmit={() => save(values)}>
+      <p>{hint}</p>
+      <WindowRows {...bind("items")} />
       <Input label={t("Time zone")} required {...bind("time_zone")} />
       <ReasonInput {...bind("reason")} />
     </Form>

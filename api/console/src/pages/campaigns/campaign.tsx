@@ -2,7 +2,7 @@
 import { useQuery } from "../../api/query";
 import type { Campaign, Schema } from "../../api/types";
 import { t } from "../../i18n";
-import { href } from "../../router";
+import { href, hrefWith, param } from "../../router";
 import { ConfirmButton } from "../../ui/confirm";
 import { Loaded } from "../../ui/feedback";
 import { PageHead, Section, Time } from "../../ui/layout";
@@ -10,15 +10,12 @@ import { Since, Table } from "../../ui/table";
 import { Timeline } from "../log/timeline";
 import { Controls } from "./controls";
 import { Downtime } from "./downtime";
-import { CampaignState, campaignStateText, progressOf, workOf } from "./model";
+import { CampaignState, campaignStateText, workOf } from "./model";
 import { Plan } from "./plan";
 import { Progress } from "./progress";
 import { Waves } from "./waves";
 
 type Agent = Schema<"campaign">["agents"][number];
-
-/** Beyond so many targets the trace is too long to read again at every event. */
-const TRACED_LIVE_MAX = 16;
 
 const returnButton = ({ agent_id, hostname, downtime: { stage } }: Agent) =>
   (stage === "ready" || stage === "overdue") && (
@@ -50,9 +47,17 @@ function Agents({ agents }: { agents: Agent[] }) {
   );
 }
 
-function Details({ campaign, agents, today }: { campaign: Campaign; agents: Agent[]; today?: Campaign }) {
-  const ignoreEvents = progressOf(campaign).total > TRACED_LIVE_MAX;
-  const trace = useQuery("get_trace", { operation: campaign.id }, { ignoreEvents });
+/** It is long, and the server reads all events of the campaign for it. */
+function Trace({ id }: { id: string }) {
+  const query = useQuery("get_trace", { operation: id }, { ignoreEvents: true, skip: !param("trace") });
+  return param("trace") ? (
+    <Timeline query={query} />
+  ) : (
+    <a href={hrefWith({ trace: "true" })}>{t("Show every event")}</a>
+  );
+}
+
+function Details({ campaign, agents, requested_by_name, today }: Schema<"campaign"> & { today?: Campaign }) {
   return (
     <>
       <PageHead
@@ -77,21 +82,17 @@ function Details({ campaign, agents, today }: { campaign: Campaign; agents: Agen
           <Progress campaign={campaign} />
         </Section>
         <Section title={t("Request")}>
-          <Plan campaign={campaign} />
+          <Plan campaign={campaign} person={requested_by_name} />
         </Section>
       </div>
       {agents.length > 0 && <Agents agents={agents} />}
       <Waves campaign={campaign} />
-      <Timeline query={trace} />
+      <Trace id={campaign.id} />
     </>
   );
 }
 
 export function CampaignPage({ id }: { id: string }) {
   const query = useQuery("get_campaign", { campaign: id });
-  return (
-    <Loaded query={query}>
-      {({ campaign, agents }, today) => <Details campaign={campaign} agents={agents} today={today?.campaign} />}
-    </Loaded>
-  );
+  return <Loaded query={query}>{(shown, today) => <Details {...shown} today={today?.campaign} />}</Loaded>;
 }

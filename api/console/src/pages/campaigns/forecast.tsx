@@ -3,12 +3,14 @@ import { useMemo } from "preact/hooks";
 import { engineTitle } from "../../api/engines";
 import type { Schema } from "../../api/types";
 import { t, type Label } from "../../i18n";
-import { duration, list, money, NONE, number, time } from "../../i18n/format";
+import { list, NONE, number, time } from "../../i18n/format";
 import { Input, Segments, useFields } from "../../ui/fields";
 import { Time } from "../../ui/layout";
-import { Said } from "../../ui/sentences";
+import { Said, Sentences } from "../../ui/sentences";
 import { Status, type Tone } from "../../ui/status";
 import { Facts, Table, type Column } from "../../ui/table";
+import { costText, Impact } from "../change/consequences";
+import { Fit } from "../change/fit";
 
 export type CampaignPreview = Schema<"campaign_preview">;
 type Item = CampaignPreview["items"][number];
@@ -30,41 +32,31 @@ const waveOf = ({ wave }: Item) => wave ?? Number.MAX_SAFE_INTEGER;
 const inOrder = (one: Item, other: Item) =>
   ORDER.indexOf(one.outcome) - ORDER.indexOf(other.outcome) || waveOf(one) - waveOf(other);
 
-function costText({ currency, before, after }: CampaignPreview["monthly_cost"][number]): string {
-  return before === after ? money(after, currency) : `${money(before, currency)} → ${money(after, currency)}`;
-}
-
-const totals = (ofAgents: boolean): Column<CampaignPreview>[] => [
+const totals = ({ monthly_cost }: CampaignPreview): Column<CampaignPreview>[] => [
   {
     label: t("Will change"),
     text: ({ changed, items }) => t("{done} of {total}", { done: changed, total: items.length }),
   },
   { label: t("Waves"), text: ({ waves }) => number(waves) },
-  { label: t("Estimated time"), text: ({ takes_s, waves }) => (waves > 0 ? duration(takes_s * 1000) : NONE) },
   { label: t("Estimated end"), text: ({ ends_at, waves }) => (waves > 0 ? time(ends_at) : NONE) },
-  ...(ofAgents
-    ? []
-    : [{ label: t("Per month"), text: (one: CampaignPreview) => list(one.monthly_cost.map(costText)) }]),
+  // The impact has a cost only in one currency.
+  ...(monthly_cost.length > 1 ? [{ label: t("Per month"), text: () => list(monthly_cost.map(costText)) }] : []),
 ];
 
-function Why({ item: { why, nodes, waits_for_calendar } }: { item: Item }) {
-  const facts = [
-    nodes?.restarted &&
-      `${nodes.all_at_once ? t("Nodes that restart at once") : t("Nodes that restart")}: ${nodes.restarted}`,
-    nodes?.added && `${t("Nodes added")}: ${nodes.added}`,
-    nodes?.removed && `${t("Nodes removed")}: ${nodes.removed}`,
-    waits_for_calendar && t("Waits for a window or the end of a freeze."),
-  ].filter(Boolean);
-  if (!why && facts.length === 0) return <>{NONE}</>;
-  return (
-    <>
-      <Said text={why} />
-      {facts.map((fact) => (
-        <p>{fact}</p>
-      ))}
-    </>
-  );
-}
+const Why = ({ item: { why, impact, fit, consequences = [], waits_for_calendar } }: { item: Item }) => (
+  <>
+    <Said text={why} />
+    <Impact brief of={impact} />
+    {fit?.fits === false && <Fit fit={fit} />}
+    {waits_for_calendar && <p>{t("Waits for a window or the end of a freeze.")}</p>}
+    {consequences.length > 0 && (
+      <details>
+        <summary>{t("Details")}</summary>
+        <Sentences of={consequences} />
+      </details>
+    )}
+  </>
+);
 
 const columns = (ofAgents: boolean): Column<Item>[] => [
   {
@@ -95,7 +87,13 @@ export function Forecast({ preview }: { preview: CampaignPreview }) {
   const ofAgents = preview.plan.agents !== undefined;
   return (
     <div class="forecast stack stacked">
-      <Facts figures of={preview} facts={totals(ofAgents)} />
+      <Facts figures of={preview} facts={totals(preview)} />
+      {preview.impact && (
+        <div class="panel padded columns">
+          <Impact of={preview.impact} />
+          <Sentences of={preview.consequences ?? []} />
+        </div>
+      )}
       <div class="filters spread">
         {present.length > 1 && (
           <Segments label={t("Result")} options={[["", t("All")], ...present]} {...bind("outcome")} />

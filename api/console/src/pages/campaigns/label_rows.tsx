@@ -9,7 +9,7 @@ export const LabelRows = (props: Binding<Pair[]> & { label: string; add: string 
     {(bind) => (
       <>
         <Input label={t("Key")} required {...bind("key")} />
-        <Input label={t("Value")} placeholder={t("Any")} {...bind("value")} />
+        <Input label={t("Value")} required {...bind("value")} />
       </>
     )}
   </Rows>

@@ -36,7 +36,7 @@ const columns = (): Column<Line>[] => [
   ...(session.value?.tenant
     ? []
     : [{ label: t("Owner"), minor: true, text: ({ campaign }: Line) => campaign.tenant || t("Platform") }]),
-  { label: t("Person"), minor: true, text: ({ campaign }) => campaign.requested_by },
+  { label: t("Person"), minor: true, text: (one) => one.requested_by_name || one.campaign.requested_by },
   { label: t("Time"), view: ({ campaign }) => <Time at={campaign.requested_at} /> },
 ];
 

@@ -23,13 +23,13 @@ function selectionText({ plan }: Campaign): string {
   return parts.some(Boolean) ? list(parts) : t("All");
 }
 
-export function Plan({ campaign }: { campaign: Campaign }) {
+export function Plan({ campaign, person }: { campaign: Campaign; person?: string }) {
   const undoes = campaign.plan?.undoes;
   const facts: Column<Campaign>[] = [
     undoes
       ? { label: t("Undoes"), view: () => <CampaignLink id={undoes} /> }
       : { label: t("Selection"), text: selectionText },
-    { label: t("Person"), text: (one) => one.requested_by },
+    { label: t("Person"), text: (one) => person || one.requested_by },
     { label: t("Time"), view: (one) => <Time at={one.requested_at} /> },
     { label: t("Reason"), text: (one) => one.reason },
     {

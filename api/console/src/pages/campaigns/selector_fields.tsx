@@ -15,7 +15,11 @@ export function useSelector() {
     version: param("version"),
     labels: [] as Pair[],
   });
-  const selector: Schema<"asked.Selector"> = { ...values, clusters: splitList(clusters), tenants: splitList(tenant) };
+  // An empty list would select nothing, and an empty input means any.
+  const given = Object.entries({ ...values, clusters: splitList(clusters), tenants: splitList(tenant) }).filter(
+    ([, value]) => value.length > 0,
+  );
+  const selector: Schema<"asked.Selector"> = given.length > 0 ? Object.fromEntries(given) : { all: true };
   const inputs = (
     <>
       <Input label={t("Cluster names")} placeholder={t("All")} {...bind("clusters")} />

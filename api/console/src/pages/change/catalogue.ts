@@ -1,6 +1,7 @@
-import { compareVersions } from "../../api/engines";
+import { createContext } from "preact";
+import { useContext } from "preact/hooks";
 import { useQuery } from "../../api/query";
-import type { Schema } from "../../api/types";
+import type { Cluster, Schema } from "../../api/types";
 
 type Catalogue = Schema<"catalogue"> | undefined;
 
@@ -14,9 +15,24 @@ export const engineNames = (catalogue: Catalogue) => engines(catalogue).map(({ v
 export const findEngine = (catalogue: Catalogue, name?: string) =>
   engines(catalogue).find(({ version }) => version === name);
 
-/** Newest first. */
-export function kibanas(catalogue: Catalogue) {
-  return (catalogue?.items ?? [])
-    .filter(({ product }) => product === "kibana")
-    .sort((one, other) => compareVersions(other.version, one.version));
+/** What the server says that a cluster's engine and platform can do. Nothing else is offered. */
+export function abilitiesOf(cluster?: Cluster, catalogue?: Catalogue, platforms: Schema<"platform">[] = []) {
+  const engine = findEngine(catalogue, cluster?.spec?.version);
+  const platform = platforms.find(({ name }) => name === (cluster?.spec?.platform ?? "mesos"));
+  return {
+    // A cluster whose engine has left the catalogue still needs a way to another. The dry run judges it.
+    upgrades: engineNames(catalogue),
+    kibanas: [] as string[],
+    companions: [] as string[],
+    ...engine?.can,
+    plugins: engine?.plugins ?? [],
+    security: engine?.has_security,
+    sharedFolder: engine?.has_repositories && platform?.has_snapshot_folder,
+    moves: platform?.reaches ?? [],
+    isOnMesos: platform?.kind === "mesos",
+  };
 }
+
+export type Abilities = ReturnType<typeof abilitiesOf>;
+export const ClusterAbilities = createContext(abilitiesOf());
+export const useAbilities = () => useContext(ClusterAbilities);

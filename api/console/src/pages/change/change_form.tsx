@@ -6,58 +6,69 @@ import type { Answer, Body, Params, Preview, Route, Schema } from "../../api/typ
 import { language, t } from "../../i18n";
 import { go, href } from "../../router";
 import { useEmergency } from "../../ui/emergency";
-import { Problem } from "../../ui/feedback";
+import { Notice, Problem } from "../../ui/feedback";
 import { FormError, NameCheck, ReasonInput, useFields } from "../../ui/fields";
 import { TYPING_PAUSE_MS } from "../../ui/filters";
 import { unclaimed, useAction } from "../../ui/form";
 import { OperationLine } from "../operations/progress";
-import { Consequences } from "./consequences";
+import { Consequences, Impact } from "./consequences";
 import { Fit, type Adopt } from "./fit";
 
-/** The routes that start an operation. */
-type ChangeRoute = { [R in Route]: Answer<R> extends Schema<"accepted"> ? R : never }[Route];
-
-interface Change<R extends ChangeRoute> {
-  route: R;
-  params: Params<R>;
-  /** Undefined while the form is incomplete or changes nothing. */
-  body: Body<R> | undefined;
+interface Common {
   /** With another revision the same change may have other consequences. */
   cluster: { name: string; revision?: number };
   /** The name has to be typed. The server may demand that too. */
   confirm?: boolean;
+  /** The text of the button, which says what it does. */
+  action: string;
+  rehearsalLabel?: string;
+  /** Shown above the consequences. */
+  summary?: ComponentChildren;
+  danger?: boolean;
+  children?: ComponentChildren;
 }
 
-interface Outlook {
-  key?: string;
-  preview?: Preview;
-  error?: ApiError;
-  confirm?: boolean;
+type Consent = { confirm?: string; reason: string; emergency: string };
+
+interface Props<T> extends Common {
+  /** What is asked. Undefined while the form is incomplete or changes nothing. */
+  subject: unknown;
+  /** What it is applied to. A change of that renews the preview, and leaves a refusal in sight. */
+  basis?: unknown;
+  ask: (consent: Omit<Consent, "reason">, signal: AbortSignal) => Promise<T>;
+  show: (preview: T) => ComponentChildren;
+  apply: (consent: Consent, preview: T) => Promise<void>;
+  /** How to try the change on a throwaway node, if it can be. That gives the ids of operations. */
+  rehearsal: (preview: T) => false | undefined | ((consent: Consent) => Promise<string[]>);
+  isEmpty?: (preview: T) => boolean;
+  onDiscard?: () => void;
+  /** Said while there is no subject. */
+  idle?: string;
+  /** Inputs may be out of sight, so the preview repeats their errors. */
+  isLong?: boolean;
 }
 
-function useDryRun<R extends ChangeRoute>(
-  { route, params, body, cluster, confirm }: Change<R>,
-  attempt: number,
-  emergency: string,
-) {
-  const key = JSON.stringify([route, params, body, cluster.revision, attempt, emergency, language.value]);
-  const [outlook, setOutlook] = useState<Outlook>({});
+function useDryRun<T>({ subject, basis, ask, cluster, confirm }: Props<T>, attempt: number, emergency: string) {
+  const key = JSON.stringify([subject, basis, cluster.revision, attempt, emergency, language.value]);
+  const [outlook, setOutlook] = useState<{ key?: string; preview?: T; error?: ApiError; confirm?: boolean }>({});
   useEffect(() => {
-    if (!body) return setOutlook({});
+    if (!subject) return setOutlook({});
     const stop = new AbortController();
     // The dry run confirms by itself: people should see the consequences before they type the name.
-    const ask = async (confirm?: boolean): Promise<Outlook> => {
+    const look = async (confirm?: boolean): Promise<typeof outlook> => {
       try {
-        const asked = confirm ? { ...body, confirm: cluster.name } : body;
-        const preview = await dryRun(route, params, asked, stop.signal, emergency);
-        return { key, confirm, preview };
+        return {
+          key,
+          confirm,
+          preview: await ask({ confirm: confirm ? cluster.name : undefined, emergency }, stop.signal),
+        };
       } catch (thrown) {
         const error = ApiError.from(thrown);
-        return !confirm && error.rule === "confirm_names_the_cluster" ? ask(true) : { key, error };
+        return !confirm && error.rule === "confirm_names_the_cluster" ? look(true) : { key, error };
       }
     };
     const timer = setTimeout(
-      () => ask(confirm).then((found) => stop.signal.aborted || setOutlook(found)),
+      () => look(confirm).then((found) => stop.signal.aborted || setOutlook(found)),
       TYPING_PAUSE_MS,
     );
     return () => {
@@ -65,86 +76,66 @@ function useDryRun<R extends ChangeRoute>(
       stop.abort();
     };
   }, [key]);
-  return { ...outlook, pending: body !== undefined && outlook.key !== key };
+  return { ...outlook, pending: subject !== undefined && outlook.key !== key };
 }
 
-interface Props<R extends ChangeRoute> extends Change<R> {
-  /** The text of the button, which says what it does. */
-  action: string;
-  /** Offers to try the change on a throwaway node only. */
-  rehearsable?: boolean;
-  rehearsalLabel?: string;
-  /** Shown above the consequences. */
-  summary?: ComponentChildren;
-  /** How the form takes what would fit, for a group that does not. */
-  adopt?: (group: string) => Adopt | undefined;
-  danger?: boolean;
-  children?: ComponentChildren;
-}
-
-export function ChangeForm<R extends ChangeRoute>(props: Props<R>) {
-  const { route, params, body, cluster } = props;
+export function PreviewForm<T>(props: Props<T>) {
+  const { subject, cluster } = props;
   const form = useRef<HTMLFormElement>(null);
   const [{ reason, typed }, bind] = useFields({ reason: "", typed: "" });
   const [attempt, setAttempt] = useState(0);
-  const [rehearsal, setRehearsal] = useState<string>();
+  const [rehearsals, setRehearsals] = useState<string[]>([]);
   const emergency = useEmergency();
-  const outlook = useDryRun(props, attempt, emergency.reason);
+  const { preview, ...outlook } = useDryRun(props, attempt, emergency.reason);
   const sending = useAction();
   useEffect(() => {
     sending.clear();
-    setRehearsal(undefined);
-  }, [JSON.stringify(body), emergency.reason]);
+    setRehearsals([]);
+  }, [JSON.stringify(subject), emergency.reason]);
+  const isOutdated = sending.error?.rule === "revision_matches";
+  useEffect(() => void (isOutdated && setAttempt(attempt + 1)), [isOutdated]);
 
   const confirm = props.confirm || outlook.confirm;
-  const ready = body && outlook.preview && !outlook.pending && !sending.busy;
-  const error = sending.error ?? outlook.error;
-  const general = unclaimed(error, form.current);
-
-  const start = async (rehearse?: "only") => {
-    const complete = body && { ...body, reason, confirm: confirm ? cluster.name : undefined };
-    const { operation_id } = (await send(
-      route,
-      { ...params, rehearse },
-      complete,
-      emergency.reason,
-    )) as Schema<"accepted">;
-    if (rehearse) setRehearsal(operation_id);
-    else go(href(`/operations/${operation_id}`));
-  };
+  const consent = { reason, emergency: emergency.reason, confirm: confirm ? cluster.name : undefined };
+  const ready = subject && preview && !props.isEmpty?.(preview) && !outlook.pending && !sending.busy;
+  const error = isOutdated ? outlook.error : (sending.error ?? outlook.error);
+  const general = props.isLong ? error : unclaimed(error, form.current);
+  const rehearse = preview && props.rehearsal(preview);
   const submit = (event: Event) => {
     event.preventDefault();
-    void sending.run(start);
+    if (ready) void sending.run(() => props.apply(consent, preview));
   };
 
   return (
-    <form ref={form} class="change" onSubmit={submit}>
+    <form ref={form} class="change" noValidate={props.isLong} onSubmit={submit}>
       <div class="stack">
         <FormError.Provider value={error}>{props.children}</FormError.Provider>
       </div>
-      <section
-        class="outlook panel padded"
-        aria-label={t("What will happen")}
-        aria-live="polite"
-        aria-busy={outlook.pending}
-      >
-        <h2>{t("What will happen")}</h2>
-        {props.summary}
-        <Problem error={general} />
-        {general && outlook.error && (
-          <button type="button" onClick={() => setAttempt(attempt + 1)}>
-            {t("Try again")}
-          </button>
-        )}
-        {outlook.preview && <Fit fit={outlook.preview.fit} adopt={props.adopt} />}
-        {outlook.preview && <Consequences preview={outlook.preview} ofCompanion={route.endsWith("_companion")} />}
-        {!outlook.preview && !general && (
-          <p class="quiet">
-            {outlook.pending ? t("Calculating…") : t("Fill in the form to see the consequences and the price.")}
-          </p>
-        )}
-      </section>
-      <div class="stack">
+      <div class="outlook stack">
+        <section class="panel padded" aria-label={t("What will happen")} aria-live="polite" aria-busy={outlook.pending}>
+          <h2>{t("What will happen")}</h2>
+          {props.summary}
+          {isOutdated && (
+            <Notice tone="bad">{t("Nothing was applied: the cluster has changed. Check the new preview.")}</Notice>
+          )}
+          <Problem error={general} />
+          {general && outlook.error && !general.field && (
+            <button type="button" onClick={() => setAttempt(attempt + 1)}>
+              {t("Try again")}
+            </button>
+          )}
+          {rehearsals.map((id) => (
+            <OperationLine key={id} id={id} />
+          ))}
+          {preview && props.show(preview)}
+          {!preview && !general && (
+            <p class="quiet">
+              {outlook.pending
+                ? t("Calculating…")
+                : (props.idle ?? t("Fill in the form to see the consequences and the price."))}
+            </p>
+          )}
+        </section>
         <ReasonInput {...bind("reason")} />
         {emergency.inputAfter(error)}
         {confirm && <NameCheck expected={cluster.name} {...bind("typed")} />}
@@ -155,14 +146,57 @@ export function ChangeForm<R extends ChangeRoute>(props: Props<R>) {
           >
             {props.action}
           </button>
-          {props.rehearsable && (
-            <button type="button" disabled={!ready} onClick={() => sending.run(() => start("only"))}>
+          {rehearse && (
+            <button
+              type="button"
+              disabled={!ready}
+              onClick={() => sending.run(() => rehearse(consent).then(setRehearsals))}
+            >
               {props.rehearsalLabel ?? t("Rehearse on a throwaway node")}
             </button>
           )}
+          {props.onDiscard && subject && (
+            <button type="button" class="plain" onClick={props.onDiscard}>
+              {t("Discard")}
+            </button>
+          )}
         </div>
-        {rehearsal && <OperationLine key={rehearsal} id={rehearsal} />}
       </div>
     </form>
+  );
+}
+
+/** The routes that start an operation. */
+type ChangeRoute = { [R in Route]: Answer<R> extends Schema<"accepted"> ? R : never }[Route];
+
+interface Change<R extends ChangeRoute> extends Common {
+  route: R;
+  params: Params<R>;
+  body: Body<R> | undefined;
+  rehearsable?: boolean;
+  /** How the form takes what would fit, for a group that does not. */
+  adopt?: (group: string) => Adopt | undefined;
+}
+
+/** The form of one operation. */
+export function ChangeForm<R extends ChangeRoute>({ route, params, body, rehearsable, adopt, ...common }: Change<R>) {
+  const start = async ({ emergency, ...rest }: Consent, rehearse?: "only") =>
+    ((await send(route, { ...params, rehearse }, body && { ...body, ...rest }, emergency)) as Schema<"accepted">)
+      .operation_id;
+  return (
+    <PreviewForm<Preview>
+      {...common}
+      subject={body && [route, params, body]}
+      ask={({ confirm, emergency }, signal) => dryRun(route, params, { ...body!, confirm }, signal, emergency)}
+      apply={async (consent) => go(href(`/operations/${await start(consent)}`))}
+      rehearsal={() => rehearsable && (async (consent) => [await start(consent, "only")])}
+      show={(preview) => (
+        <>
+          <Fit fit={preview.fit} adopt={adopt} />
+          <Impact of={preview.impact} />
+          <Consequences preview={preview} />
+        </>
+      )}
+    />
   );
 }

@@ -74,7 +74,7 @@ function MissingProxies({ source }: { source: string }) {
   return (
     <Notice tone="warn">
       <p>{t("{source} has no proxies, so a switch cannot move its clients.", { source })}</p>
-      <a href={href(`/clusters/${source}/change/proxies`)}>{t("Add proxies first")}</a>
+      <a href={href(`/clusters/${source}/configuration/proxies`)}>{t("Add proxies first")}</a>
     </Notice>
   );
 }

@@ -1,4 +1,4 @@
-import { engineOptions, needsTwoGib } from "../../api/engines";
+import { engineOptions } from "../../api/engines";
 import { useList } from "../../api/query";
 import type { Resources, Schema } from "../../api/types";
 import { t, type Label } from "../../i18n";
@@ -12,24 +12,22 @@ import { engineNames, findEngine, useCatalogue, usePlatforms } from "./catalogue
 import { ChangeForm } from "./change_form";
 import { adoptInto, isSize, sizeFields, SizeInputs, sizeOf, type SizeFields } from "./size";
 
-const SMALL: Resources = { cpus_milli: 1000, mem_mib: 2048, disk_mib: 10_240 };
-const SIZES: [Label, Resources][] = [
+const SIZES: [Label, Resources?][] = [
+  ["Default"],
   ["Trial", { cpus_milli: 500, mem_mib: 512, disk_mib: 1024 }],
-  ["Small", SMALL],
+  ["Small", { cpus_milli: 1000, mem_mib: 2048, disk_mib: 10_240 }],
   ["Medium", { cpus_milli: 2000, mem_mib: 8192, disk_mib: 102_400 }],
   ["Large", { cpus_milli: 8000, mem_mib: 32_768, disk_mib: 512_000 }],
 ];
-const masterGroup = (engine: string): Schema<"asked.NodeGroup"> => ({
-  name: "master",
-  roles: ["master"],
-  count: 3,
-  resources: { cpus_milli: 500, mem_mib: needsTwoGib(engine) ? 2048 : 1024, disk_mib: 1024 },
-});
+const MASTERS: Schema<"asked.NodeGroup"> = { name: "master", roles: ["master"], count: 3 };
 
 const TIERS = [
   { role: "warm", count: "Warm nodes", size: "Each warm node" },
   { role: "cold", count: "Cold nodes", size: "Each cold node" },
 ] as const;
+
+/** The server fills in what is left out. */
+const asked = (fields: SizeFields) => (isSize(fields) ? undefined : sizeOf(fields));
 
 function Sizes({ value, onValue }: Binding<SizeFields>) {
   return (
@@ -40,11 +38,9 @@ function Sizes({ value, onValue }: Binding<SizeFields>) {
           <label>
             <input type="radio" name="size" checked={isSize(value, size)} onChange={() => onValue(sizeFields(size))} />
             <strong>{t(label)}</strong>
-            {resources(size)
-              .split(" · ")
-              .map((amount) => (
-                <small>{amount}</small>
-              ))}
+            {(size ? resources(size) : t("Chosen for the engine")).split(" · ").map((amount) => (
+              <small>{amount}</small>
+            ))}
           </label>
         ))}
       </div>
@@ -61,7 +57,7 @@ function CreateForm({ tenants }: { tenants: string[] }) {
     tenant: tenants[0] ?? "",
     version: versions[0]?.[0] ?? "",
     count: "3",
-    resources: sizeFields(SMALL),
+    resources: sizeFields(),
     disk_type: "",
     platform: "",
     masters: false,
@@ -79,17 +75,17 @@ function CreateForm({ tenants }: { tenants: string[] }) {
     name: "data",
     roles: masters ? [dataRole] : ["master", dataRole],
     count: Number(values.count),
-    resources: sizeOf(values.resources),
+    resources: asked(values.resources),
     disk_type,
   };
   const tierGroups = tiers.map(({ role }) => ({
     name: role,
     roles: [role],
     count: Number(values[role]),
-    resources: sizeOf(tierSizes[role]),
+    resources: asked(tierSizes[role]),
   }));
   const platform = values.platform || undefined;
-  const node_groups = [data, ...tierGroups, ...(masters ? [masterGroup(version)] : [])];
+  const node_groups = [data, ...tierGroups, ...(masters ? [MASTERS] : [])];
   const spec = { version, security, platform, node_groups };
   const fieldOf = (group: string, field: string) =>
     `node_groups[${spec.node_groups.findIndex((one) => one.name === group)}].${field}`;
@@ -126,7 +122,12 @@ function CreateForm({ tenants }: { tenants: string[] }) {
         <p class="quiet">{securityText(security)}</p>
       </fieldset>
       <Sizes {...bind("resources")} />
-      <SizeInputs label={t("Each node")} {...bind("resources")} name={fieldOf("data", "resources")} />
+      <SizeInputs
+        label={t("Each node")}
+        empty={t("default")}
+        {...bind("resources")}
+        name={fieldOf("data", "resources")}
+      />
       <Input
         label={t("Disk type (optional)")}
         hint={t("path, mount, a disk profile that the agents offer, or a storage class.")}
@@ -143,7 +144,13 @@ function CreateForm({ tenants }: { tenants: string[] }) {
         </div>
       </fieldset>
       {tiers.map(({ role, size }) => (
-        <SizeInputs key={role} label={t(size)} {...bindTierSize(role)} name={fieldOf(role, "resources")} />
+        <SizeInputs
+          key={role}
+          label={t(size)}
+          empty={t("default")}
+          {...bindTierSize(role)}
+          name={fieldOf(role, "resources")}
+        />
       ))}
     </ChangeForm>
   );

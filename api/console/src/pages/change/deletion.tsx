@@ -1,4 +1,4 @@
-// Deleting a cluster, taking that back, and protection from it.
+// Deleting a cluster, and taking that back.
 import { may } from "../../api/access";
 import { useQuery } from "../../api/query";
 import { t } from "../../i18n";
@@ -13,30 +13,12 @@ import { ChangeForm } from "./change_form";
 /** What the forms propose to someone whose tenant keeps nothing. */
 export const PROPOSED_KEEP_S = 3 * 86_400;
 
-export function Protection({ cluster }: ClusterProps) {
-  const enabled = !cluster.is_protected;
-  return (
-    <ChangeForm
-      route="protect_cluster"
-      params={{ cluster: cluster.name }}
-      cluster={cluster}
-      body={{ enabled }}
-      action={enabled ? t("Protect from deletion") : t("End protection from deletion")}
-    >
-      <p class="lead">
-        {enabled ? t("This cluster is not protected.") : t("This cluster is protected from deletion.")}
-      </p>
-      <p>{t("A protected cluster cannot be deleted or released. Its indices can still be deleted.")}</p>
-    </ChangeForm>
-  );
-}
-
 /** In place of a form that the server would refuse. */
 export function IsProtected({ cluster }: ClusterProps) {
   return (
     <Notice>
       <strong>{t("This cluster is protected from deletion.")}</strong>
-      <a href={href(`/clusters/${cluster.name}/change/protection`)}>{t("End protection from deletion")}</a>
+      <a href={href(`/clusters/${cluster.name}/configuration/protection`)}>{t("End protection from deletion")}</a>
     </Notice>
   );
 }

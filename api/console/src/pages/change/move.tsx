@@ -1,15 +1,15 @@
 // Moving a cluster to another platform, and releasing the proxies that a move has left behind.
 import type { Cluster } from "../../api/types";
 import { t } from "../../i18n";
-import { Empty, Loaded } from "../../ui/feedback";
 import { Checkbox, Select, useFields } from "../../ui/fields";
 import type { ClusterProps } from "../cluster/model";
-import { usePlatforms } from "./catalogue";
+import { useAbilities } from "./catalogue";
 import { ChangeForm } from "./change_form";
 
 const platformOf = (cluster: Cluster) => cluster.spec?.platform ?? "mesos";
 
-function MoveForm({ cluster, others }: ClusterProps & { others: string[] }) {
+export function Move({ cluster }: ClusterProps) {
+  const others = useAbilities().moves;
   const [values, bind] = useFields({ platform: others[0] ?? "", release_proxies: false });
   const stay: [string, string][] = cluster.keeps_former_proxies ? [["", t("Stay on this platform")]] : [];
   const body = values.platform ? values : { platform: "", release_proxies: true };
@@ -29,17 +29,5 @@ function MoveForm({ cluster, others }: ClusterProps & { others: string[] }) {
         <Checkbox label={t("Stop the old proxies as soon as the new ones serve")} {...bind("release_proxies")} />
       )}
     </ChangeForm>
-  );
-}
-
-export function Move({ cluster }: ClusterProps) {
-  return (
-    <Loaded query={usePlatforms()}>
-      {({ items }) => {
-        const others = items.map(({ name }) => name).filter((name) => name !== platformOf(cluster));
-        if (others.length === 0) return <Empty title={t("This installation has no other platform.")} />;
-        return <MoveForm key={platformOf(cluster)} cluster={cluster} others={others} />;
-      }}
-    </Loaded>
   );
 }

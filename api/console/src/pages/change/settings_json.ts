@@ -39,16 +39,20 @@ function editsIn(object: object, scope: string, opened: SettingValues): Edits {
   return edits;
 }
 
+/** `edits` also has the settings that the text sets to null. */
 export function fromJson(
   text: string,
   scope: string,
   opened: SettingValues,
-): { values?: SettingValues; error?: string } {
+): { values?: SettingValues; edits?: Edits; error?: string } {
   try {
     const parsed: unknown = JSON.parse(text);
     if (!isObject(parsed)) return { error: t("The settings have to be a JSON object.") };
-    const edits = [...editsIn(parsed, scope, opened)];
-    return { values: new Map(edits.flatMap(([key, value]) => (value === undefined ? [] : [[key, value] as const]))) };
+    const edits = editsIn(parsed, scope, opened);
+    return {
+      edits,
+      values: new Map([...edits].flatMap(([key, value]) => (value === undefined ? [] : [[key, value] as const]))),
+    };
   } catch (error) {
     const { message } = error as Error;
     return { error: error instanceof SyntaxError ? `${t("This is not valid JSON.")} ${message}` : message };

@@ -23,12 +23,19 @@ export function isSize(fields: SizeFields, size?: Resources): boolean {
   return cpus_milli === size?.cpus_milli && mem_mib === size?.mem_mib && disk_mib === size?.disk_mib;
 }
 
-export function SizeInputs({ label, name, value, onValue }: { label: string } & Binding<SizeFields>) {
+export function SizeInputs({
+  label,
+  empty,
+  name,
+  value,
+  onValue,
+}: { label: string; empty?: string } & Binding<SizeFields>) {
   const input = (key: keyof Resources, label: string) => (
     <NumberInput
       label={label}
       name={`${name}.${key}`}
       step="any"
+      placeholder={empty}
       value={value[key]}
       onValue={(text) => onValue({ ...value, [key]: text })}
     />

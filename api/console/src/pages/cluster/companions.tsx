@@ -16,14 +16,14 @@ type Companion = Schema<"companion">;
 const healthText = (companion?: Companion) => (companion ? t("{healthy} of {count} healthy", companion) : t("Removed"));
 
 function Details({ companion, form }: { companion: Companion; form?: string }) {
-  const { name, kind, kafka, parameters, healthy, count, instances } = companion;
+  const { kind, kafka, parameters, healthy, count, instances } = companion;
   return (
     <>
       <div class="row">
         <Status tone={healthy >= count ? "good" : healthy > 0 ? "warn" : "bad"}>{healthText(companion)}</Status>
         <span class="tag">{kind}</span>
         {form && (
-          <a class="end" href={href(form, { group: name })}>
+          <a class="end" href={href(form)}>
             {t("Edit")}
           </a>
         )}
@@ -46,7 +46,7 @@ function Details({ companion, form }: { companion: Companion; form?: string }) {
 export function Companions({ cluster, today }: ClusterProps) {
   const groups = companionGroups(cluster);
   const query = useQuery("list_companions", { cluster: cluster.name }, { everyMs: 5000, skip: groups.length === 0 });
-  const form = may("set_companion") ? `/clusters/${cluster.name}/change/companions` : undefined;
+  const form = may("set_companion") ? `/clusters/${cluster.name}/configuration/companions` : undefined;
   const kibanaUrl = cluster.endpoints.find(({ serves }) => serves)?.kibana_url;
   const kibana = (one: Cluster) => (companionCount(one, "kibana") > 0 ? t("Installed") : undefined);
   const facts: Column<Cluster>[] = [
@@ -54,7 +54,7 @@ export function Companions({ cluster, today }: ClusterProps) {
   ];
   if (!isSecured(cluster))
     facts.push({ label: t("Proxy users"), text: ({ spec }) => list(spec?.access?.users.map(({ name }) => name)) });
-  if (!isSecured(cluster) && !isReleased(cluster))
+  if (!isReleased(cluster))
     facts.unshift({
       label: t("Kibana"),
       text: kibana,

@@ -56,7 +56,7 @@ function Authority({ cluster }: ClusterProps) {
 export const securityText = (secured: boolean) =>
   secured ? t("On: clients need TLS and a password.") : t("Off: the nodes answer anyone who reaches them.");
 
-export function securityFacts(cluster: Cluster): Column<Cluster>[] {
+function securityFacts(cluster: Cluster): Column<Cluster>[] {
   const state = { label: t("Security"), text: (one: Cluster) => securityText(isSecured(one)) };
   return isSecured(cluster)
     ? [state, { label: t("CA certificate"), view: () => <Authority cluster={cluster} /> }]
@@ -75,7 +75,7 @@ function IndexCommand({ cluster, serving }: ClusterProps & { serving: Cluster })
   const withRole = (wanted: string) => usersOf(serving).find(({ role }) => role === wanted);
   const user = secured ? (withRole("writer") ?? withRole("admin")) : proxyUser;
   if (secured && !user)
-    return <a href={href(`/clusters/${serving.name}/security`)}>{t("First add a user who may write")}</a>;
+    return <a href={href(`/clusters/${serving.name}/configuration/security`)}>{t("First add a user who may write")}</a>;
   const words = [
     "curl",
     secured && `--cacert ${authorityFile(cluster)}`,

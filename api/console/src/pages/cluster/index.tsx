@@ -1,141 +1,46 @@
 // One cluster: its heading, the open/close switch, and its tabs.
-import type { FunctionComponent } from "preact";
 import { may } from "../../api/access";
 import { useQuery } from "../../api/query";
-import type { Route } from "../../api/types";
 import { t } from "../../i18n";
 import { href } from "../../router";
 import { Loaded } from "../../ui/feedback";
-import { currentTab, NotFound, PageHead, Tabs, type Tab } from "../../ui/layout";
-import { lazy } from "../../ui/lazy";
+import { NotFound, PageHead, Tabs } from "../../ui/layout";
 import { clusterState, Protected, State, stateText, Status } from "../../ui/status";
 import { Since } from "../../ui/table";
-import { OpenSwitch } from "../change/life_cycle";
-import { Usage } from "../cost/usage";
-import { Log } from "../log";
-import { Bill } from "./bill";
-import { isReleased, isSetAside, phaseOf, type ClusterProps } from "./model";
-import { NodeLogs } from "./node_logs";
-import { Overview } from "./overview";
-import { Shards } from "./shards";
-import { Timeline } from "./timeline";
+import { abilitiesOf, ClusterAbilities, useCatalogue, usePlatforms, type Abilities } from "../change/catalogue";
+import { OpenSwitch } from "../change/restart";
+import { isSetAside, phaseOf, type ClusterProps } from "./model";
+import { Cost, pagesOf, resolve, tabOf } from "./pages";
 
-const Cost = ({ name }: { name: string }) => (
-  <>
-    <Bill name={name} />
-    <Usage cluster={name} />
-  </>
-);
-
-const TABS: (Tab & { needs: Route; View: FunctionComponent<ClusterProps & { part?: string }> })[] = [
-  { id: "overview", label: "Overview", group: "Watch", needs: "get_cluster", View: Overview },
-  { id: "timeline", label: "Timeline", group: "Watch", needs: "get_timeline", View: Timeline },
-  {
-    id: "metrics",
-    label: "Metrics",
-    group: "Watch",
-    needs: "get_signals",
-    View: lazy(() => import("../monitoring/metrics")),
-  },
-  {
-    id: "advice",
-    label: "Advice",
-    group: "Watch",
-    needs: "get_advice",
-    View: lazy(() => import("../monitoring/advice")),
-  },
-  {
-    id: "queries",
-    label: "Queries",
-    group: "Watch",
-    needs: "list_queries",
-    View: lazy(() => import("../monitoring/queries")),
-  },
-  { id: "nodes", label: "Node logs", group: "Watch", needs: "node_log", View: NodeLogs },
-  { id: "search", label: "Search", group: "Contents", needs: "list_shards", View: lazy(() => import("../search")) },
-  {
-    id: "indices",
-    label: "Indices",
-    group: "Contents",
-    needs: "list_shards",
-    View: lazy(() => import("../data/indices")),
-  },
-  { id: "shards", label: "Shards", group: "Contents", needs: "list_shards", View: Shards },
-  {
-    id: "lifecycle",
-    label: "Lifecycle",
-    group: "Contents",
-    needs: "get_lifecycle",
-    View: lazy(() => import("../data/lifecycle")),
-  },
-  {
-    id: "templates",
-    label: "Templates",
-    group: "Contents",
-    needs: "get_content",
-    View: lazy(() => import("../data/content")),
-  },
-  {
-    id: "snapshots",
-    label: "Snapshots",
-    group: "Contents",
-    needs: "list_snapshots",
-    View: lazy(() => import("../data/snapshots")),
-  },
-  { id: "change", label: "Change", group: "Manage", needs: "scale_cluster", View: lazy(() => import("../change")) },
-  {
-    id: "autoscaling",
-    label: "Autoscaling",
-    group: "Manage",
-    needs: "get_autoscaling",
-    View: lazy(() => import("../monitoring/autoscaling")),
-  },
-  {
-    id: "calendar",
-    label: "Calendar",
-    group: "Manage",
-    needs: "list_calendars",
-    View: lazy(() => import("../calendar/of_cluster")),
-  },
-  { id: "security", label: "Security", group: "Manage", needs: "get_security", View: lazy(() => import("./security")) },
-  {
-    id: "cost",
-    label: "Cost",
-    group: "Records",
-    needs: "get_costs",
-    View: ({ cluster }) => <Cost name={cluster.name} />,
-  },
-  {
-    id: "log",
-    label: "Audit",
-    group: "Records",
-    needs: "list_audit",
-    View: ({ cluster }) => <Log cluster={cluster.name} />,
-  },
-];
+function Pages({ can, tab, part, ...props }: ClusterProps & { can: Abilities; tab?: string; part?: string }) {
+  const base = `/clusters/${props.cluster.name}`;
+  const pages = pagesOf(props.cluster, can);
+  const [id, section] = resolve(props.cluster, tab, part);
+  // A link to a page that this cluster is not offered leads to its tab, or else to the overview.
+  const home = tabOf(id);
+  const current = home
+    ? (pages.find((page) => page.id === id) ?? pages.find((page) => page.tab === home) ?? pages[0])
+    : undefined;
+  const siblings = pages.filter((page) => page.tab === current?.tab);
+  const tabs = pages.filter((page, at) => page.tab !== pages[at - 1]?.tab).map(({ id, tab }) => ({ id, label: tab }));
+  return (
+    <ClusterAbilities.Provider value={can}>
+      <Tabs label={t("Cluster")} base={base} tabs={tabs} current={siblings[0]?.id} />
+      {current && siblings.length > 1 && (
+        <Tabs class="menu" label={t(current.tab)} base={base} tabs={siblings} current={current.id} />
+      )}
+      {current ? <current.View {...props} part={section} /> : <NotFound />}
+    </ClusterAbilities.Provider>
+  );
+}
 
 export default function ClusterPage({ name, tab, part }: { name: string; tab?: string; part?: string }) {
   const query = useQuery("get_cluster", { cluster: name });
   const { data: cluster, today } = query;
-  const hidden =
-    cluster && (isReleased(cluster) || cluster.deleted)
-      ? [
-          "advice",
-          "queries",
-          "search",
-          "indices",
-          "shards",
-          "lifecycle",
-          "templates",
-          "snapshots",
-          "security",
-          "autoscaling",
-        ]
-      : [];
-  const tabs = TABS.filter(({ id, needs }) => may(needs) && !hidden.includes(id));
-  // Whoever may not change the cluster, or has just gone to the past, sees its overview.
-  const current = currentTab(tabs, tab === "change" && !may("scale_cluster") ? undefined : tab);
-  const [state, stateToday] = [cluster, today].map((one) => one && clusterState(phaseOf(one), one.health?.status));
+  const [catalogue, platforms] = [useCatalogue(), usePlatforms()];
+  const can = abilitiesOf(cluster, catalogue.data, platforms.data?.items);
+  const isKnown = [catalogue, platforms].every(({ data, loading }) => data || !loading);
+  const [state, stateToday] = [cluster, today].map((one) => one && clusterState(one.status, one.health?.status));
   return (
     <>
       <PageHead
@@ -158,21 +63,18 @@ export default function ClusterPage({ name, tab, part }: { name: string; tab?: s
         }
       >
         {cluster && <OpenSwitch cluster={cluster} />}
-        {cluster && phaseOf(cluster) === "deleted" && may("undelete_cluster") && tab !== "change" && (
+        {cluster && phaseOf(cluster) === "deleted" && may("undelete_cluster") && part !== "undelete" && (
           <a class="button primary" href={href(`/clusters/${name}/change/undelete`)}>
             {t("Undelete")}
           </a>
         )}
       </PageHead>
       {may("get_cluster") ? (
-        <>
-          <Tabs label={t("Cluster")} base={`/clusters/${name}`} tabs={tabs} current={current?.id} />
-          <Loaded query={query}>
-            {(cluster) => (current ? <current.View cluster={cluster} today={today} part={part} /> : <NotFound />)}
-          </Loaded>
-        </>
+        <Loaded query={isKnown ? query : { loading: true }}>
+          {(cluster) => <Pages cluster={cluster} today={today} can={can} tab={tab} part={part} />}
+        </Loaded>
       ) : (
-        <Cost name={name} />
+        <Cost cluster={{ name }} />
       )}
     </>
   );

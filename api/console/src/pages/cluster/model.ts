@@ -23,7 +23,8 @@ export const NODE_ROLES: Record<NodeGroup["roles"][number], Label> = {
 
 export const groupsOf = (cluster: Cluster) => cluster.spec?.node_groups ?? [];
 
-export const holdsData = ({ roles }: NodeGroup) => roles.some((role) => ["data", "hot", "warm", "cold"].includes(role));
+export const holdsData = ({ roles }: Pick<NodeGroup, "roles">) =>
+  roles.some((role) => ["data", "hot", "warm", "cold"].includes(role));
 
 export const isSecured = (cluster: Cluster) => cluster.spec?.security ?? false;
 

@@ -1,18 +1,17 @@
-import { may } from "../../api/access";
 import { engineTitle } from "../../api/engines";
 import { useObservation, useQuery } from "../../api/query";
 import type { Cluster, Schema } from "../../api/types";
 import { t } from "../../i18n";
-import { bytes, duration, list, time } from "../../i18n/format";
+import { bytes, duration, list } from "../../i18n/format";
 import { href } from "../../router";
-import { Notice } from "../../ui/feedback";
 import { Section, Time } from "../../ui/layout";
 import { Said } from "../../ui/sentences";
 import { Facts, type Column } from "../../ui/table";
+import { EditLink } from "../configuration/link";
 import { KeptData } from "../kept/table";
 import Alerts, { Silences } from "../monitoring/alerts";
-import { Decision, isOpen } from "../monitoring/decision";
-import { Holds } from "../operations/holds";
+import { ClusterConditions } from "../monitoring/conditions";
+import { Decision } from "../monitoring/decision";
 import { OperationLine } from "../operations/progress";
 import { Bill } from "./bill";
 import { Companions } from "./companions";
@@ -29,29 +28,15 @@ import {
 } from "./model";
 import { Nodes } from "./nodes";
 
-function healthSentence(cluster: Cluster): string {
-  const { health, bootstrapped, following, deleted } = cluster;
+/** What is wrong is for the conditions to say. */
+function stateSentence(cluster: Cluster): string | undefined {
   const phase = phaseOf(cluster);
-  if (isSetAside(cluster)) return t("The cluster is set aside: its nodes stay as they are, and nothing heals them.");
   if (phase === "suspended") return t("The cluster is closed. Its data and resources are kept.");
-  if (phase === "deleted")
-    return t("The cluster is deleted. It can be undeleted until {time}.", { time: time(deleted?.until_at) });
   if (phase === "deleting") return t("The cluster is being deleted.");
-  if (following?.stage === "released")
-    return t("The cluster is released: it has no data and is only an address of {source}.", following);
-  if (!bootstrapped) return t("The cluster is starting for the first time.");
-  switch (health?.status) {
-    case "green":
-      return t("The cluster is healthy: every shard has all its copies.");
-    case "yellow":
-      return t("All data is available, but {count} {replica is|replicas are} missing.", {
-        count: health.unassigned_shards + health.initializing_shards,
-      });
-    case "red":
-      return t("Some data is unavailable: a primary shard is missing.");
-    default:
-      return t("The cluster does not respond.");
-  }
+  if (cluster.following?.stage === "released")
+    return t("The cluster is released: it has no data and is only an address of {source}.", cluster.following);
+  if (phase === "running" && cluster.health?.status === "green" && !isSetAside(cluster))
+    return t("Every shard has all its copies.");
 }
 
 function nodeCount(cluster: Cluster): string {
@@ -67,26 +52,6 @@ function policyText(policies?: Schema<"model.Policies">): string {
     snapshots && t("a snapshot every {interval}", { interval: duration(snapshots.every_s * 1000) }),
     correct ? t("corrected automatically") : "",
   ]);
-}
-
-/** What is not as it should be stands out, and leads to how it came about. */
-function Health({ cluster }: ClusterProps) {
-  const status = cluster.health?.status;
-  const serves = cluster.phase === "running" && cluster.bootstrapped && !isReleased(cluster);
-  return (
-    <div role="status">
-      {serves && status !== "green" ? (
-        <Notice tone={status === "yellow" ? "warn" : "bad"}>
-          <div class="row spread">
-            <p class="lead">{healthSentence(cluster)}</p>
-            <a href={href(`/clusters/${cluster.name}/timeline`)}>{t("See what happened")}</a>
-          </div>
-        </Notice>
-      ) : (
-        <p class="lead">{healthSentence(cluster)}</p>
-      )}
-    </div>
-  );
 }
 
 function Summary({ cluster, today, dataBytes }: ClusterProps & { dataBytes?: number }) {
@@ -109,7 +74,10 @@ function Summary({ cluster, today, dataBytes }: ClusterProps & { dataBytes?: num
     { label: t("Labels"), text: ({ labels }) => list(labels.map(({ key, value }) => `${key}=${value}`)) },
   ];
   return (
-    <Section title={t("Summary")}>
+    <Section
+      title={t("Summary")}
+      actions={!cluster.deleted && <a href={href(`/clusters/${cluster.name}/snapshots`)}>{t("Snapshots")}</a>}
+    >
       <Facts of={cluster} today={today} facts={facts} />
     </Section>
   );
@@ -161,11 +129,7 @@ function Parts(props: ClusterProps) {
           !released && (
             <>
               <a href={href(`/clusters/${name}/metrics`)}>{t("Dashboard")}</a>
-              {may("scale_cluster") && (
-                <a class="button" href={href(`/clusters/${name}/change/scale`)}>
-                  {t("Scale")}
-                </a>
-              )}
+              <EditLink {...props} section="nodes" label={t("Scale")} />
             </>
           )
         }
@@ -184,22 +148,28 @@ function Parts(props: ClusterProps) {
 
 export function Overview(props: ClusterProps) {
   const { name, active_operation, side_operations, queued_operations } = props.cluster;
-  const why = useQuery("why_cluster", { cluster: name }, { everyMs: 5000 });
+  const state = stateSentence(props.cluster);
   const alerts = useQuery("list_alerts", { cluster: name });
   const scalers = useQuery("get_autoscaling", { cluster: name });
   const operations = [active_operation, ...side_operations, ...queued_operations].filter(Boolean);
   return (
     <>
       <div class="stack">
-        <Health {...props} />
+        {state && (
+          <p class="lead" role="status">
+            {state}
+          </p>
+        )}
+        <ClusterConditions {...props} />
         {operations.map((id) => (
           <OperationLine key={id} id={id} />
         ))}
         {operations.length === 0 && props.cluster.doing?.map((text) => <Said text={text} />)}
-        <Holds why={why.data} cluster={name} operation={active_operation} />
-        {scalers.data?.items.filter(isOpen).map((scaler) => (
-          <Decision key={scaler.decision_seq} cluster={props.cluster} scaler={scaler} />
-        ))}
+        {scalers.data?.items
+          .filter(({ can_accept }) => can_accept)
+          .map((scaler) => (
+            <Decision key={scaler.decision_seq} cluster={props.cluster} scaler={scaler} />
+          ))}
       </div>
       {alerts.data && (
         <>

@@ -1,5 +1,4 @@
 // The indices of a cluster with their health, size and settings.
-import { useState } from "preact/hooks";
 import { useObservation } from "../../api/query";
 import type { Item } from "../../api/types";
 import { t } from "../../i18n";
@@ -7,12 +6,13 @@ import { bytes, list, number, time } from "../../i18n/format";
 import { href, param } from "../../router";
 import { DialogButton } from "../../ui/dialog";
 import { Loaded } from "../../ui/feedback";
-import { Input, NumberInput, optionsOf, scaled, Segments, useFields } from "../../ui/fields";
+import { Input, optionsOf, Segments, useFields } from "../../ui/fields";
 import { TextFilter } from "../../ui/filters";
 import { pageCursor, Pager } from "../../ui/pager";
 import { State, Status } from "../../ui/status";
 import { Table, type Column } from "../../ui/table";
 import { ChangeForm } from "../change/change_form";
+import { Replicas } from "../change/replicas";
 import type { ClusterProps } from "../cluster/model";
 
 type Index = Item<"list_shards">;
@@ -21,40 +21,20 @@ type IndexProps = ClusterProps & { index: Index };
 const SETTINGS = { replicas: "Replicas", refresh: "Refresh interval" } as const;
 
 function Settings({ cluster, index }: IndexProps) {
-  const [setting, setSetting] = useState<keyof typeof SETTINGS>("replicas");
-  const present = { replicas: String(index.replicas), refresh_interval: index.refresh_interval ?? "" };
-  const [{ replicas, refresh_interval }, bind] = useFields(present);
-  const form = { params: { cluster: cluster.name }, cluster };
-  const indices = [index.index];
-  const count = replicas === present.replicas ? undefined : scaled(replicas);
+  const present = index.refresh_interval ?? "";
+  const [{ setting, refresh_interval }, bind] = useFields({ setting: "replicas", refresh_interval: present });
   return (
     <div class="stack">
-      <Segments label={t("Settings")} options={optionsOf(SETTINGS)} value={setting} onValue={setSetting} />
+      <Segments label={t("Settings")} options={optionsOf(SETTINGS)} {...bind("setting")} />
       {setting === "replicas" ? (
-        <ChangeForm
-          key="replicas"
-          route="set_replicas"
-          {...form}
-          body={count === undefined ? undefined : { replicas: count, indices }}
-          confirm={count === 0}
-          action={t("Set replicas")}
-        >
-          <NumberInput
-            label={t("Replicas")}
-            hint={t("Copies of each shard besides the primary.")}
-            required
-            {...bind("replicas")}
-          />
-        </ChangeForm>
+        <Replicas cluster={cluster} index={index.index} />
       ) : (
         <ChangeForm
-          key="refresh"
           route="set_index_settings"
-          {...form}
+          params={{ cluster: cluster.name }}
+          cluster={cluster}
           body={
-            refresh_interval && refresh_interval !== present.refresh_interval
-              ? { refresh_interval, indices }
-              : undefined
+            refresh_interval && refresh_interval !== present ? { refresh_interval, indices: [index.index] } : undefined
           }
           action={t("Apply settings")}
         >

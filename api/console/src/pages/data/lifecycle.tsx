@@ -1,11 +1,10 @@
 // A cluster's lifecycle rules, and how far each index has come.
 import { useObservation } from "../../api/query";
-import type { Item } from "../../api/types";
+import type { Item, Schema } from "../../api/types";
 import { t, type Label } from "../../i18n";
 import { bytes, exactDuration, mebibytes, number, time } from "../../i18n/format";
 import { said } from "../../i18n/server";
 import { param } from "../../router";
-import { DialogButton } from "../../ui/dialog";
 import { Notice } from "../../ui/feedback";
 import { TextFilter } from "../../ui/filters";
 import { Section } from "../../ui/layout";
@@ -13,10 +12,10 @@ import { PagedTable } from "../../ui/paged_table";
 import { pageCursor } from "../../ui/pager";
 import { Status, type Tone } from "../../ui/status";
 import { Table, type Column } from "../../ui/table";
-import { ChangeForm } from "../change/change_form";
 import type { ClusterProps } from "../cluster/model";
-import { RuleForm, type Rule } from "./lifecycle_form";
+import { EditLink } from "../configuration/link";
 
+type Rule = Schema<"lifecycle_rules">[number];
 type Stage = Item<"get_lifecycle">;
 
 const STAGES: Record<Stage["status"], [Tone, Label]> = {
@@ -57,25 +56,6 @@ const stageColumns = (): Column<Stage>[] => [
   { label: t("Deletion"), text: ({ deletes_at }) => deletes_at && time(deletes_at) },
 ];
 
-function RuleActions({ cluster, rules, rule }: ClusterProps & { rules: Rule[]; rule: Rule }) {
-  return (
-    <>
-      <DialogButton label={t("Edit")} title={`${t("Edit")} · ${rule.indices}`} needs="set_lifecycle">
-        <RuleForm cluster={cluster} rules={rules} rule={rule} />
-      </DialogButton>
-      <DialogButton label={t("Remove")} title={`${t("Remove")} · ${rule.indices}`} needs="set_lifecycle">
-        <ChangeForm
-          route="set_lifecycle"
-          params={{ cluster: cluster.name }}
-          cluster={cluster}
-          body={{ rules: rules.filter(({ indices }) => indices !== rule.indices) }}
-          action={t("Remove {name}", { name: rule.indices })}
-        />
-      </DialogButton>
-    </>
-  );
-}
-
 export default function Lifecycle({ cluster, today }: ClusterProps) {
   const rules = cluster.spec?.lifecycle?.rules ?? [];
   const stages = useObservation(
@@ -88,11 +68,7 @@ export default function Lifecycle({ cluster, today }: ClusterProps) {
       <Section
         title={t("Rules")}
         hint={t("The first rule that selects an index decides.")}
-        actions={
-          <DialogButton label={t("Add rule")} needs="set_lifecycle">
-            <RuleForm cluster={cluster} rules={rules} />
-          </DialogButton>
-        }
+        actions={<EditLink cluster={cluster} section="lifecycle" label={t("Edit rules")} />}
       >
         <Table<Rule>
           label={t("Rules")}
@@ -100,7 +76,6 @@ export default function Lifecycle({ cluster, today }: ClusterProps) {
           rows={rules}
           today={today && (today.spec?.lifecycle?.rules ?? [])}
           id={({ indices }) => indices}
-          actions={(rule) => <RuleActions cluster={cluster} rules={rules} rule={rule} />}
           empty={t("No rules: indices are kept until someone deletes them.")}
         />
       </Section>

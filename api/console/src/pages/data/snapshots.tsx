@@ -12,6 +12,7 @@ import { TextFilter } from "../../ui/filters";
 import { Section } from "../../ui/layout";
 import { Status, type Tone } from "../../ui/status";
 import { Table, type Column } from "../../ui/table";
+import { useAbilities } from "../change/catalogue";
 import { ChangeForm } from "../change/change_form";
 import { writableRepositories, type ClusterProps } from "../cluster/model";
 import { Restore } from "./restore";
@@ -60,11 +61,19 @@ const TYPES = {
   azure: "Azure Blob Storage",
 } as const;
 
+function useTypes() {
+  const { sharedFolder, keystore, plugins } = useAbilities();
+  // An engine without a keystore reaches a bucket only through a plugin, with the machine's own credentials.
+  const hasBuckets = keystore || plugins.some((name) => /^(repository|cloud)-/.test(name));
+  return optionsOf(TYPES).filter(([type]) => (type === "fs" ? sharedFolder : hasBuckets));
+}
+
 function RegisterForm({ cluster }: ClusterProps) {
+  const types = useTypes();
   const isFirst = cluster.repositories.length === 0;
   const [{ client, ...values }, bind] = useFields({
     repository: isFirst ? "backups" : "",
-    type: "fs" as keyof typeof TYPES,
+    type: types[0]?.[0] ?? "fs",
     location: "",
     client: "",
     read_only: false,
@@ -83,7 +92,7 @@ function RegisterForm({ cluster }: ClusterProps) {
       action={t("Register repository")}
     >
       <Input label={t("Name")} required {...bind("repository")} />
-      <Select label={t("Kind")} options={optionsOf(TYPES)} {...bind("type")} />
+      <Select label={t("Kind")} options={types} {...bind("type")} />
       {inBucket ? (
         <>
           <Input label={t("Bucket and path")} placeholder="bucket/search" required {...bind("location")} />
@@ -201,6 +210,7 @@ function List({ cluster }: ClusterProps) {
 }
 
 export default function Snapshots({ cluster, today }: ClusterProps) {
+  const canRegister = useTypes().length > 0;
   return (
     <>
       <Section
@@ -218,10 +228,13 @@ export default function Snapshots({ cluster, today }: ClusterProps) {
       <Schedule cluster={cluster} />
       <Section
         title={t("Repositories")}
+        hint={canRegister ? undefined : t("This installation has no place for snapshots of this cluster.")}
         actions={
-          <DialogButton label={t("Register repository")} needs="register_repository">
-            <RegisterForm cluster={cluster} />
-          </DialogButton>
+          canRegister && (
+            <DialogButton label={t("Register repository")} needs="register_repository">
+              <RegisterForm cluster={cluster} />
+            </DialogButton>
+          )
         }
       >
         <Table

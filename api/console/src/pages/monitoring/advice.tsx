@@ -7,6 +7,7 @@ import { t } from "../../i18n";
 import { list, time } from "../../i18n/format";
 import { said } from "../../i18n/server";
 import { moment } from "../../router";
+import { Severity } from "../../ui/conditions";
 import { DialogButton } from "../../ui/dialog";
 import { Empty, Loaded, Notice } from "../../ui/feedback";
 import { Section, Time } from "../../ui/layout";
@@ -14,8 +15,10 @@ import { Said } from "../../ui/sentences";
 import { Table, type Column } from "../../ui/table";
 import { ChangeForm } from "../change/change_form";
 import type { ClusterProps } from "../cluster/model";
-import { sentenceOf } from "../operations/sentences";
-import { Figures, Severity } from "./evidence";
+import { isRehearsable, sentenceOf } from "../operations/sentences";
+import { ClusterConditions } from "./conditions";
+import { Decision } from "./decision";
+import { Figures } from "./evidence";
 
 type Episode = Schema<"episode">;
 
@@ -49,15 +52,10 @@ function Finding({ cluster, finding }: ClusterProps & { finding: Schema<"finding
               cluster={cluster}
               body={{}}
               action={t("Repair")}
-              rehearsable={Boolean(repair.configure ?? repair.upgrade ?? repair.install_plugin ?? repair.remove_plugin)}
+              rehearsable={isRehearsable(repair)}
             >
               <strong>{sentenceOf(repair)}</strong>
               {indices && <code>{list(indices)}</code>}
-              {finding.can_undo ? (
-                <p>{t("You can undo this afterwards.")}</p>
-              ) : (
-                <Notice tone="warn">{t("This change has no undo.")}</Notice>
-              )}
             </ChangeForm>
           </DialogButton>
         )}
@@ -123,8 +121,13 @@ function History({ cluster }: { cluster: string }) {
 export default function Advice({ cluster }: ClusterProps) {
   const query = useObservation("get_advice", { cluster: cluster.name }, RARELY);
   const inspectedAt = query.data?.inspected_at;
+  const scalers = useQuery("get_autoscaling", { cluster: cluster.name }).data?.items.filter(({ decision }) => decision);
   return (
     <>
+      <ClusterConditions cluster={cluster} />
+      {scalers?.map((scaler) => (
+        <Decision key={scaler.decision_seq} cluster={cluster} scaler={scaler} />
+      ))}
       <Section
         title={t("Findings")}
         hint={inspectedAt && t("Inspected {time}", { time: time(inspectedAt) })}

@@ -4,6 +4,7 @@ import type { Schema } from "../../api/types";
 import { t } from "../../i18n";
 import { time } from "../../i18n/format";
 import { href } from "../../router";
+import { Severity } from "../../ui/conditions";
 import { ConfirmButton } from "../../ui/confirm";
 import { DialogButton } from "../../ui/dialog";
 import { optionsOf, ReasonInput, Select, useFields } from "../../ui/fields";
@@ -11,7 +12,6 @@ import { Form } from "../../ui/form";
 import { Section, Time } from "../../ui/layout";
 import { Said } from "../../ui/sentences";
 import { Table, type Column } from "../../ui/table";
-import { Severity } from "./evidence";
 
 type Alert = Schema<"alert">;
 type Silence = Schema<"listed_silence">;

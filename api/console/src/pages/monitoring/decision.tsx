@@ -2,7 +2,7 @@
 import { may } from "../../api/access";
 import { send } from "../../api/client";
 import type { Schema } from "../../api/types";
-import { t, type Label } from "../../i18n";
+import { t } from "../../i18n";
 import { go, href } from "../../router";
 import { DialogButton } from "../../ui/dialog";
 import { Notice, Problem } from "../../ui/feedback";
@@ -14,30 +14,6 @@ import type { ClusterProps } from "../cluster/model";
 import { Figures } from "./evidence";
 
 export type Scaler = Schema<"scaler">;
-
-export const isOpen = ({ can_accept, decision }: Scaler) => can_accept || decision?.outcome === "held";
-
-/** Also under a rule that is missing here, the server's sentence says why. */
-const HOLDS: Record<string, Label> = {
-  count_min: "The policy allows no fewer nodes.",
-  count_max: "The policy allows no more nodes.",
-  quiet_hours: "It waits for the end of the quiet hours.",
-  budget: "More nodes would exceed the budget.",
-  budget_needs_prices: "A budget needs a price list.",
-  health_unknown: "Only a healthy cluster shrinks.",
-  health_not_green: "Only a healthy cluster shrinks.",
-  samples_missing: "Too little is known about the load.",
-  replicas_min: "The replicas need these nodes.",
-  masters_min: "The quorum needs these nodes.",
-  odd_number_of_masters: "The quorum needs these nodes.",
-  load_too_high: "The load needs these nodes.",
-  overruled: "It pauses after a manual or failed change.",
-  partitions: "More indexers would not lower the lag.",
-  cluster_rejects: "More indexers would not lower the lag.",
-  cluster_down: "More indexers would not lower the lag.",
-  indexers_stalled: "More indexers would not lower the lag.",
-  refused: "The change was refused.",
-};
 
 const isBookkeeping = (figure: string) => figure.startsWith("last_scaled_");
 
@@ -60,8 +36,7 @@ function headline(decision: Schema<"event.ScalingDecided">, acceptable: boolean)
 export function Decision({ cluster, scaler }: ClusterProps & { scaler: Scaler }) {
   const { busy, error, run } = useAction();
   const { group, decision, decision_seq, can_accept } = scaler;
-  if (!decision) return <p class="quiet">{t("No decision yet.")}</p>;
-  const hold = decision.outcome === "held" && HOLDS[decision.rule];
+  if (!decision) return null;
   const params = { cluster: cluster.name, group };
   const action = t("Scale to {count} {node|nodes}", { count: decision.count_after });
   const accept = async () => {
@@ -70,9 +45,7 @@ export function Decision({ cluster, scaler }: ClusterProps & { scaler: Scaler })
   };
   return (
     <Notice tone={decision.outcome === "held" ? "warn" : "info"}>
-      <strong>
-        {headline(decision, can_accept)} {hold && t(hold)}
-      </strong>
+      <strong>{headline(decision, can_accept)}</strong>
       <Said text={decision.why} />
       <Figures of={decision.basis.filter(({ name }) => !isBookkeeping(name))} />
       <div class="row">

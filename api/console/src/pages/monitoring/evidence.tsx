@@ -1,14 +1,6 @@
 // What alerts, findings and scaling decisions have in common.
 import type { Schema } from "../../api/types";
 import { labelOf, type Label } from "../../i18n";
-import { Status, type Tone } from "../../ui/status";
-
-const SEVERITIES = { critical: "Critical", warning: "Warning", info: "Hint", "": "Unknown" } as const;
-
-export function Severity({ of }: { of: string }) {
-  const tone: Tone = of === "critical" ? "bad" : of === "warning" ? "warn" : "idle";
-  return <Status tone={tone}>{labelOf(SEVERITIES, of)}</Status>;
-}
 
 /** The frequent ones. The server formats the values. */
 const FIGURES: Record<string, Label> = {

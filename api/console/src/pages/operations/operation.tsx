@@ -9,16 +9,16 @@ import { State, stateText } from "../../ui/status";
 import { Facts, Since } from "../../ui/table";
 import { CampaignLink } from "../campaigns/link";
 import { Timeline } from "../log/timeline";
+import { Troubles } from "../monitoring/conditions";
 import { durationOf } from ".";
 import { Controls } from "./controls";
-import { Holds } from "./holds";
 import { isOpen, Progress, stateOf } from "./progress";
 import { sentenceOf } from "./sentences";
 
 function Details({ operation, today }: { operation: Operation; today?: Operation }) {
   const { id, cluster, request, campaign } = operation;
 
-  const why = useQuery("why_operation", { operation: id }, { cluster }).data;
+  const why = useQuery("why_operation", { operation: id }, { cluster, everyMs: 5000 }).data;
   const trace = useQuery("get_trace", { operation: id }, { cluster });
   return (
     <>
@@ -39,11 +39,11 @@ function Details({ operation, today }: { operation: Operation; today?: Operation
       >
         <Controls operation={operation} />
       </PageHead>
+      {isOpen(operation) && <Troubles items={why?.conditions} held={why?.held} />}
       <div class="columns">
         <Section title={t("Progress")}>
           <div class="panel padded stack">
             <Progress operation={operation} />
-            {isOpen(operation) && <Holds why={why} cluster={cluster} operation={id} />}
           </div>
         </Section>
         <Section title={t("Request")}>

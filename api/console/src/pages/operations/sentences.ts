@@ -101,6 +101,9 @@ export const ACTIONS: Record<Action, Label> = {
 
 export const actionOf = (request?: Request) => Object.keys(request ?? {}).find((key): key is Action => key in ACTIONS);
 
+export const isRehearsable = (request?: Request) =>
+  Boolean(request?.configure ?? request?.upgrade ?? request?.install_plugin ?? request?.remove_plugin);
+
 function settingsSentence(settings: Schema<"model.Setting">[]): string {
   const [only] = settings;
   if (!only || settings.length > 1)
@@ -114,6 +117,9 @@ function settingsSentence(settings: Schema<"model.Setting">[]): string {
 function specificSentence(request: Request): string | undefined {
   const { scale, resize, upgrade, restart, configure, settings, replicas, install_plugin, remove_plugin } = request;
   const { security, set_user, remove_user, copy, switch_over, release, set_companion, remove_companion } = request;
+  if (scale?.add) return t("Add node group {group}", scale);
+  if (scale?.remove) return t("Remove node group {group}", scale);
+  if (resize?.placement) return t("Change the placement of group {group}", resize);
   if (scale) return t("Scale group {group} to {count} {node|nodes}", scale);
   if (resize?.resources)
     return t("Resize group {group} to {size}", { group: resize.group, size: resources(resize.resources) });

@@ -1,7 +1,7 @@
 // The answer to a search: its histogram, its documents, and their fields.
 import type { Schema } from "../../api/types";
 import { t } from "../../i18n";
-import { clock, compact, day, exactDuration, hourAndMinute, number, percent } from "../../i18n/format";
+import { clock, compact, day, exactDuration, hourAndMinute, logTime, NONE, number, percent } from "../../i18n/format";
 import { go, hrefWith, param } from "../../router";
 import { Empty, Notice } from "../../ui/feedback";
 import { lazy } from "../../ui/lazy";
@@ -49,13 +49,20 @@ function Histogram({ interval_s, buckets }: NonNullable<Answer["histogram"]>) {
   );
 }
 
+/** In the reader's zone, like the histogram. The engines take a time without a zone for UTC. Other formats stay. */
+function localTime(text: string): string {
+  const iso = /^\d{4}-\d\d-\d\d[T ][\d:.]+(Z|[+-][\d:]+)?$/.exec(text);
+  const shown = logTime(iso ? text + (iso[1] ? "" : "Z") : /^\d{13}$/.test(text) ? Number(text) : undefined);
+  return shown === NONE ? text : shown;
+}
+
 function Document({ index, id, time, fields }: Answer["items"][number]) {
   const others = Object.entries(fields).filter(([, value]) => value !== time);
   const summary = fields.message ?? others.map(([name, value]) => `${name}=${value}`).join(" ");
   return (
     <details>
       <summary>
-        {time && <span class="quiet">{time} </span>}
+        {time && <span class="quiet">{localTime(time)} </span>}
         {summary.length > SUMMARY_LENGTH ? `${summary.slice(0, SUMMARY_LENGTH)}…` : summary}
       </summary>
       <dl>

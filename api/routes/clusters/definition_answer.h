@@ -1,0 +1,17 @@
+#pragma once
+// What a change of a definition answers: its steps, and in a dry run their previews.
+
+#include "api/routes/call.h"
+#include "api/routes/clusters/definition_plan.h"
+
+namespace esaas::api {
+
+/// Still without the ids of the operations. `cluster` may be null.
+boost::json::object present_steps(const state::Cluster* cluster, const command::DefineCluster& define,
+                                  const DefinitionPlan& plan);
+
+/// Adds to that the preview of each step.
+Answer answer_with_previews(const Call& call, command::DefineCluster define, const loop::Preview& checked,
+                            boost::json::object answer);
+
+}  // namespace esaas::api

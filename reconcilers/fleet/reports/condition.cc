@@ -1,0 +1,153 @@
+#include "reconcilers/fleet/reports/condition.h"
+
+#include <fmt/format.h>
+
+#include <array>
+#include <tuple>
+#include <utility>
+
+namespace esaas::reports {
+namespace {
+
+constexpr auto kConditionTypes = [] {
+  using enum ConditionType;
+  using enum Severity;
+  using enum ConditionTraits::Effect;
+  // clang-format off
+  return std::to_array<ConditionTraits>({
+      {kControllerStopped, "controller_stopped", kCritical, kStopsWork,
+       {"A platform administrator has to check the controllers and their logs."}},
+      {kLogUnwritable, "log_unwritable", kCritical, kStopsWork, {"Free some space on the disk of data_dir."}, "log"},
+      {kPlatformDisconnected, "platform_disconnected", kCritical, kStopsWork,
+       {"Running nodes go on. A platform administrator has to restore the connection.", "esaas platforms"}},
+      {kSetAside, "set_aside", kCritical, kStopsWork,
+       {"Report this fault of the controller. After a hang, a platform administrator reinstates the cluster."}},
+      {kKeysUnusable, "keys_unusable", kCritical, kStopsWork,
+       {"Restore a backup with secrets, or make a new authority with a full restart."}, "certificates"},
+      {kRed, "red", kCritical, kReports,
+       {"Bring back the nodes that are away. If none is, the advice names the cause.", "esaas advice show {cluster}"}},
+      {kNodeFails, "node_fails", kWarning, kStopsWork,
+       {"Read the node's log, and correct its configuration or size.", "esaas cluster logs {cluster}"}},
+      {kSilent, "silent", kCritical, kReports,
+       {"Check that its nodes run, and read the logs of its masters.", "esaas cluster nodes {cluster}"}},
+      {kNodeDown, "node_down", kWarning, kReports,
+       {"It is started again by itself. If it stays down, check its machine.", "esaas why node {cluster} {node}"}},
+      {kAlert, "alert", kWarning, kReports, {"Remove the cause, or silence the alert.", "esaas alert list"}},
+      {kOperationPaused, "operation_paused", kWarning, kStopsWork,
+       {"Continue the operation, or cancel it.", "esaas operation continue {operation}"}},
+      {kBlocked, "blocked", kWarning, kStopsWork,
+       {"The work goes on once the cause is gone. If it stays, correct or cancel the change.",
+        "esaas why cluster {cluster}"}},
+      {kTransferStalled, "transfer_stalled", kWarning, kReports,
+       {"Check the disks, the network and the master's log.", "esaas cluster nodes {cluster}"}},
+      {kSnapshotFailed, "snapshot_failed", kWarning, kReports,
+       {"Check the repository. The next snapshot that succeeds ends this.",
+        "esaas cluster timeline {cluster}"}, "repositories"},
+      {kDrillFailed, "drill_failed", kWarning, kReports,
+       {"Remove the cause. The next drill that succeeds ends this.",
+        "esaas cluster timeline {cluster}"}, "repositories"},
+      {kContentDrift, "content_drift", kWarning, kReports,
+       {"Put the declared content back, or declare what the engine has.", "esaas cluster content show {cluster}"}},
+      {kPolicyViolated, "policy_violated", kWarning, kReports, {"Remove the cause, or change the policy."}},
+      {kYellow, "yellow", kWarning, kReports,
+       {"Wait for the replicas to recover. If they do not, add nodes or lower the replicas.",
+        "esaas advice show {cluster}"}},
+      {kScalingAdvised, "scaling_advised", kWarning, kReports,
+       {"Accept the advice, or change the autoscaling policy.", "esaas autoscale show {cluster}"}},
+      {kCampaignPaused, "campaign_paused", kWarning, kReports,
+       {"Remove the cause and continue the campaign, or skip the target, or cancel it.", "esaas campaign show {name}"}},
+      {kAgentUnreachable, "agent_unreachable", kWarning, kReports,
+       {"Start the machine, or give it up if it never comes back.", "esaas agent list"}},
+      {kAgentOverdue, "agent_overdue", kWarning, kReports,
+       {"Its nodes are being replaced. Return the agent when the machine is back.", "esaas agent list"}},
+      {kControllerCannotLead, "controller_cannot_lead", kWarning, kReports,
+       {"Check Kafka, and that controller's log.", "esaas controllers"}, "kafka"},
+      {kNoStandby, "no_standby", kWarning, kReports, {"Start a second controller with the same [ha]."}, "standby"},
+      {kBackupFailed, "backup_failed", kWarning, kReports, {"Remove the cause, and run: esaas backup take"}, "backups"},
+      {kCertificateExpires, "certificate_expires", kWarning, kReports,
+       {"Renew http.tls.certificate_file, and restart the controller."}, "certificates"},
+      {kSinkStalled, "sink_stalled", kWarning, kReports,
+       {"Check the receiver. No event is lost meanwhile.", "esaas sink show {name}"}},
+      {kQuotaRefused, "quota_refused", kWarning, kReports,
+       {"Set a quota that the platform can meet.", "esaas tenant quota get {name}"}},
+      {kBudgetExceeded, "budget_exceeded", kWarning, kReports,
+       {"Raise the budget, or shrink or suspend clusters.", "esaas tenant budget get {name}"}},
+      {kWaiting, "waiting", kInfo, kStopsWork, {"Nothing needs to be done: it goes on by itself."}},
+      {kNotFormed, "not_formed", kInfo, kReports, {"Nothing needs to be done: it goes on by itself."}},
+      {kNodeStarting, "node_starting", kInfo, kReports,
+       {"If that lasts, read its log.", "esaas cluster logs {cluster} {node}"}},
+      {kOperationQueued, "operation_queued", kInfo, kReports,
+       {"Wait for the operations before it, or cancel them.", "esaas why operation {operation}"}},
+      {kScalingHeld, "scaling_held", kInfo, kReports,
+       {"Change the autoscaling policy, or scale the group yourself.", "esaas autoscale show {cluster}"}},
+      {kAuthorityUnfinished, "authority_unfinished", kInfo, kReports,
+       {"esaas cluster replace-ca {cluster} {rule}"}, "certificates"},
+      {kDeleted, "deleted", kInfo, kReports,
+       {"Undelete it before then to keep its data.", "esaas cluster undelete {cluster}"}},
+      {kFrozen, "frozen", kInfo, kReports,
+       {"Wait for its end. In an emergency an administrator can override it.", "esaas freeze list"}},
+      {kPlanned, "planned", kInfo, kReports,
+       {"To choose the time, set a maintenance window.", "esaas calendar --cluster {cluster}"}},
+      {kCampaignWaiting, "campaign_waiting", kInfo, kReports,
+       {"It goes on once the cause is gone.", "esaas campaign show {name}"}},
+      {kAgentLeaving, "agent_leaving", kInfo, kReports,
+       {"Return the agent when its maintenance is over.", "esaas agent list"}},
+      {kBudgetAtRisk, "budget_at_risk", kInfo, kReports,
+       {"Raise the budget, or shrink or suspend clusters.", "esaas tenant budget get {name}"}},
+      {kUnsafeSetup, "unsafe_setup", kWarning, kReports, {}},
+  });
+  // clang-format on
+}();
+
+constexpr bool lists_each_type_in_order() {
+  for (std::size_t i = 0; i < kConditionTypes.size(); ++i) {
+    if (std::to_underlying(kConditionTypes[i].type) != i) return false;
+  }
+  return kConditionTypes.back().type == ConditionType::kUnsafeSetup;
+}
+static_assert(lists_each_type_in_order());
+
+std::string filled_in(std::string_view pattern, const Condition& condition) {
+  using Blank = std::pair<std::string_view, std::string_view>;
+  std::string text(pattern);
+  for (const auto& [blank, value] :
+       {Blank{"{cluster}", condition.cluster()}, Blank{"{name}", condition.subject.name},
+        Blank{"{node}", condition.node}, Blank{"{operation}", condition.operation}, Blank{"{rule}", condition.rule}}) {
+    for (std::size_t at = 0; (at = text.find(blank, at)) != std::string::npos; at += value.size())
+      text.replace(at, blank.size(), value);
+  }
+  return text;
+}
+
+}  // namespace
+
+std::span<const ConditionTraits> condition_types() { return kConditionTypes; }
+
+const ConditionTraits& traits_of(ConditionType type) { return kConditionTypes[std::to_underlying(type)]; }
+
+std::string_view name_of(Severity severity) {
+  return severity == Severity::kCritical ? "critical" : severity == Severity::kWarning ? "warning" : "info";
+}
+
+std::string Condition::remedy_text() const { return filled_in(remedy.text, *this); }
+std::string Condition::command() const { return filled_in(remedy.command, *this); }
+
+std::string Condition::key() const {
+  // The separator sorts before all that a name may hold.
+  return fmt::format("{}{:03}!{}!{:d}!{}!{:016x}", std::to_underlying(severity), std::to_underlying(type), subject.name,
+                     !is_root_cause, node, id);
+}
+
+bool is_worse(const Condition& one, const Condition& other) {
+  if (one.severity != other.severity) return one.severity < other.severity;
+  if (one.type != other.type) return one.type < other.type;
+  return std::tie(one.subject.name, other.is_root_cause, one.node, one.id) <
+         std::tie(other.subject.name, one.is_root_cause, other.node, other.id);
+}
+
+Condition& Reporter::add(ConditionType type, std::function<std::string()> message, std::int64_t since_us) const {
+  return list.emplace_back(Condition{
+      .type = type, .message = std::move(message), .subject = subject, .tenant = tenant, .since_us = since_us});
+}
+
+}  // namespace esaas::reports
