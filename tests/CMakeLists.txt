@@ -121,6 +121,7 @@ set(grammar ${python_with_yaml} -B ${CMAKE_CURRENT_SOURCE_DIR}/api/grammar_test.
 esaas_add_test(grammar_test manual ${grammar} Names $<TARGET_FILE:esaas> ${PROJECT_BINARY_DIR}/api/openapi.yaml)
 # It starts the program thousands of times, which takes minutes.
 esaas_add_test(grammar_effects_test stories ${grammar} Effects $<TARGET_FILE:esaas> ${PROJECT_BINARY_DIR}/api/openapi.yaml)
+set_tests_properties(grammar_effects_test PROPERTIES TIMEOUT 1800)
 esaas_add_test(kept_contract_test manual ${python_with_yaml} ${CMAKE_CURRENT_SOURCE_DIR}/api/kept_contract_test.py
                $<TARGET_FILE:esaas> ${PROJECT_BINARY_DIR}/api/openapi.yaml)
 

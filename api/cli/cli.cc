@@ -161,7 +161,8 @@ CLI::Option* add_logged_change_options(CLI::App& command, ChangeOptions& change)
 
 void add_change_options(CLI::App& command, ChangeOptions& change) {
   add_logged_change_options(command, change);
-  command.add_option("--if-match", change.if_match, "Change only if the cluster has this revision");
+  command.add_option("--if-match", change.if_match, "Change only if the cluster has this revision")
+      ->check([](const std::string& text) -> std::string { return text.empty() ? "is empty; give a revision" : ""; });
   command.add_option("--emergency", change.emergency, "Why a freeze is overridden, kept in the audit log");
   command.add_option("--timeout", change.timeout_s, "Timeout of --wait")->capture_default_str();
   command.add_flag("--wait,-w", change.wait,

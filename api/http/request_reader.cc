@@ -77,6 +77,8 @@ void take_headers(const Message& message, Request& request) {
     }
   }
   request.has_idempotency_key = wanted[2].seen;
+  // An empty If-Match, as from an unset variable, must not pass for none.
+  if (wanted[3].seen && request.if_match.empty()) request.if_match = "\"\"";
 }
 
 /// A body in chunks and in nothing else: Beast takes a request with any other coding as one without a body, and what is

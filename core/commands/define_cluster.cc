@@ -64,6 +64,7 @@ class Trial {
       to_be_ = part_.clusters.at(name_);
       return {};
     }
+    ESAAS_CHECK(check_no_removal_is_queued(step.request.scale()));
     // New groups run beside the one that they replace.
     if (step.request.scale().remove()) ESAAS_CHECK(admit_outcome(state_, to_be_));
     ESAAS_TRY(Events more, decide(part_, step, context_));
@@ -113,6 +114,19 @@ class Trial {
   }
 
  private:
+  /// The addition would meet the group that it is to bring back, and the removal might then take the last masters.
+  [[nodiscard]] Result<void> check_no_removal_is_queued(const model::ScaleNodeGroup& addition) const {
+    for (const std::string& id : part_.clusters.at(name_).queued_operations()) {
+      const model::ScaleNodeGroup& queued = part_.operations.at(id).request().scale();
+      if (!addition.has_add() || !queued.remove() || queued.group() != addition.group()) continue;
+      return fail(
+          ErrorCode::kConflict,
+          fmt::format("the removal of group {} is queued: to keep the group, first cancel {}", queued.group(), id), "",
+          "queue_is_empty");
+    }
+    return {};
+  }
+
   void fold(Events more) {
     for (event::Event& event : more) {
       event::Event folded = event;

@@ -7,6 +7,7 @@
 #include <map>
 #include <set>
 
+#include "core/base/json_reading.h"
 #include "core/commands/begin.h"
 #include "core/commands/checks.h"
 #include "core/commands/groups.h"
@@ -15,6 +16,8 @@
 #include "core/commands/validate_group.h"
 #include "core/commands/validate_settings.h"
 #include "core/definition/comparison.h"
+#include "core/definition/forms.h"
+#include "core/model/content.h"
 #include "core/model/engine.h"
 
 namespace esaas::definition {
@@ -131,6 +134,16 @@ Result<void> compare_group(Comparison& comparison, const model::NodeGroup& now, 
   return compare_settings(comparison, now, std::move(wanted), path);
 }
 
+/// Whether indices that are made from the item could only be on this tier.
+bool requires_tier(const model::ContentItem& item, std::string_view tier) {
+  const boost::json::value body = model::body_of(item);
+  return body.is_object() && std::ranges::any_of(flattened(body.get_object()), [&](const auto& setting) {
+           const std::string_view key = setting.key();
+           return (key.ends_with("allocation.require.tier") || key.ends_with("allocation.include.tier")) &&
+                  string_at(setting.value()) == tier;
+         });
+}
+
 /// What the definition says about a group must go with it, since nothing changes that is not named.
 Result<void> check_unused(const model::Definition& wanted, const model::ClusterSpec& after,
                           const model::NodeGroup& removed) {
@@ -147,6 +160,9 @@ Result<void> check_unused(const model::Definition& wanted, const model::ClusterS
     const model::LifecycleRule& rule = wanted.lifecycle(at);
     if ((tier == "warm" && rule.has_warm_after_s()) || (tier == "cold" && rule.has_cold_after_s()))
       return refuse(fmt::format("{}.{}_after_s", item_path("lifecycle", at), tier));
+  }
+  for (int at = 0; at < wanted.content_size() && !tier.empty(); ++at) {
+    if (requires_tier(wanted.content(at), tier)) return refuse(item_path("content", at));
   }
   return {};
 }

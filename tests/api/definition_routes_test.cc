@@ -254,6 +254,17 @@ TEST_F(DefinitionRoutes, ACompanionKeepsItsConsumerGroup) {
   EXPECT_THAT(steps_of(client_->request("PUT", kPath, json::serialize(read()))), IsEmpty());
 }
 
+TEST_F(DefinitionRoutes, ATierStaysWhileADeclaredTemplateRequiresIt) {
+  settle();
+  ASSERT_EQ(patch(R"({"spec": {"node_groups": {"old": {"roles": ["cold"], "count": 1}}}})").status, 202U);
+  settle();
+  const auto answer =
+      patch(R"({"spec": {"node_groups": {"old": null}}, "content": [{"kind": "template", "name": "archive",
+      "body": {"template": "a-*", "settings": {"index": {"routing.allocation.require.tier": "cold"}}}}]})",
+            "?confirm=search");
+  EXPECT_THAT(answer.body, HasSubstr("needs group old"));
+}
+
 TEST_F(DefinitionRoutes, PutCreatesASmallCluster) {
   const char* body =
       R"({"tenant": "shop", "labels": {"team": "web"}, "proxies": {"count": 2}, "spec": {"version": "2.3.3",

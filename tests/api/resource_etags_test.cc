@@ -95,6 +95,7 @@ TEST_F(ResourceEtags, AClustersRevisionServesForItsParts) {
   EXPECT_EQ(etag("/v1/clusters/books/security"), revision);
   EXPECT_EQ(client_->request("PUT", "/v1/clusters/books/windows", kNight, {{"If-Match", revision}}).status, 202U);
   EXPECT_EQ(client_->request("PUT", "/v1/clusters/books/windows", kNoon, {{"If-Match", revision}}).status, 412U);
+  EXPECT_EQ(client_->request("PUT", "/v1/clusters/books/windows", kNoon, {{"If-Match", ""}}).status, 400U);
 }
 
 TEST_F(ResourceEtags, APutOfPresentValuesSucceedsEvenInAFreeze) {

@@ -69,7 +69,7 @@ class Examples(http.server.BaseHTTPRequestHandler):
         if path == "/v1/events":
             return (204, "", "") if "Last-Event-ID" in self.headers else (200, "text/event-stream", 'id: 1\nevent: e\ndata: {"seq":1}\n\n')
         responses = next((one[method]["responses"] for pattern, one in self.server.paths if method in one and pattern.fullmatch(path)), None)
-        if responses is None or path == "/v1/clusters/absent":
+        if responses is None or path in ("/v1/clusters/absent", "/v1/clusters/rooms"):
             return 404, "application/json", "{}"
         status = (min if "dry_run=true" in self.path else max)(code for code in responses if code in ("200", "201", "202"))
         content = responses[status]["content"]

@@ -32,14 +32,14 @@ def main():
         expect({"scale": {"group": "data", "count": 50}}, "does not fit", "Clusters that would wait for room: 1")
         expect({"take_snapshot": {"repository": "none", "snapshot": "s"}}, "has no repository none", "1 would fail")
         expect({"lifecycle": {"rules": [{"indices": "logs", "delete_after_s": 86400}]}},
-               "Deleted: index logs-2020.01.01; reversible: no", "--confirm 1")
+               "Deleted: index logs-2020.01.01; reversible: no", "--confirm-count 1")
 
         campaign({"content": {"items": [ALIAS]}}, "--wait")
         replacement = {"content": {"items": [TEMPLATE]}}
-        expect(replacement, "Deleted: alias live", "--confirm 1")
+        expect(replacement, "Deleted: alias live", "--confirm-count 1")
         assert campaign(replacement, "--wait", check=False).returncode == 1
         assert ask(node, "/books/_aliases")["books"]["aliases"] == {"live": {}}
-        campaign(replacement, "--confirm", "1", "--wait")
+        campaign(replacement, "--confirm-count", "1", "--wait")
         assert ask(node, "/books/_aliases")["books"]["aliases"] == {}
     print("1 passed, 0 failed")
 

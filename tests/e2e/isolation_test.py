@@ -149,7 +149,7 @@ class Story:
         label = {"label": {"labels": [{"key": "reached", "value": "yes"}]}}
         assert start(label, "--all").returncode == 0
         says(start(label, "--cluster", "bee").stderr, "there is no cluster bee")
-        says(start(label, "--tenant", "b").stderr, "no cluster matches")
+        says(start(label, "--tenant", "b").stderr, "there is no tenant b")
         assert [name for name in ("ant", "bee") if self.esaas.cluster(name).get("labels")] == ["ant"]
         plugin = {"name": "other", "uri": (self.esaas.data / "admin-token").as_uri(), "sha256": "0" * 64}
         repository = {"repository": "theirs", "location": str(self.esaas.repositories / "b")}

@@ -24,11 +24,11 @@ class CampaignReview : public testing::Test {
     for (const char* name : {"search", "production"}) turn(name, model::HEALTH_STATUS_GREEN);
   }
 
-  void start() {
+  void start(std::uint32_t watch_s = 0) {
     command::StartCampaign start;
     start.plan.mutable_request()->mutable_restart();
     start.plan.mutable_waves()->add_canaries("search");
-    start.plan.mutable_waves()->set_watch_s(0);
+    start.plan.mutable_waves()->set_watch_s(watch_s);
     story.accept(start);
     advance();
   }
@@ -54,7 +54,8 @@ class CampaignReview : public testing::Test {
                                    .check = [&](const auto& operation, const auto&) -> Result<void> {
                                      ESAAS_CHECK(story.when(operation));
                                      return {};
-                                   }};
+                                   },
+                                   .awaits_health = [&](const auto&, Time) { return hangs; }};
     while (!story.state.head.campaigns().empty()) {
       const campaigns::Plan plan = campaigns::plan(campaign(), ground);
       if (plan.events.empty() && plan.starts.empty()) return;
@@ -69,7 +70,20 @@ class CampaignReview : public testing::Test {
   bool changes_production() const { return !story.cluster("production").active_operation().empty(); }
 
   Story story;
+  bool hangs = false;
 };
+
+TEST_F(CampaignReview, AWatchEndsOnlyWithAnAnswerOfTheCanary) {
+  start(20);
+  story.finish_active("search");
+  advance();
+  hangs = true;
+  advance(50s);
+  EXPECT_FALSE(changes_production());
+  turn("search", model::HEALTH_STATUS_UNKNOWN);
+  advance(10s);
+  EXPECT_EQ(campaign().status(), model::CAMPAIGN_STATUS_PAUSED);
+}
 
 TEST_F(CampaignReview, PausesWhenTheCanaryTurnsRedAfterItsWatch) {
   pass_canary();

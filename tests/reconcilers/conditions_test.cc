@@ -97,6 +97,12 @@ TEST(Conditions, OfAgents) {
       ElementsAre("warning node_down", "warning agent_unreachable", "warning agent_overdue", "info agent_leaving"));
 }
 
+TEST(Conditions, ANodeThatHangsDuringItsDrainIsDownAndNotStarting) {
+  EXPECT_THAT(types_in(situation_with("nodes { name: 'n' ever_joined: true removing: true task { "
+                                      "state: TASK_STATE_RUNNING left_at_us: 1 } }")),
+              ElementsAre("warning node_down"));
+}
+
 TEST(Conditions, ABudgetEndsWithItsMonthAndAFreezeCountsFromItsBeginning) {
   const std::string head =
       "tenants { name: 't' alerted_month: '1970-01' alerted_percent: 100 } "

@@ -4,6 +4,8 @@
 
 #include <gmock/gmock.h>
 
+#include "reconcilers/fleet/preview/preview.h"
+
 namespace esaas::reconcile {
 namespace {
 
@@ -62,6 +64,36 @@ model::Request resize(std::uint32_t mem_mib) {
   request.mutable_resize()->set_group("data");
   request.mutable_resize()->mutable_resources()->set_mem_mib(mem_mib);
   return request;
+}
+
+TEST(DataMoved, ALaterStepMeetsTheNodesThatEarlierOnesAdd) {
+  Scene scene;
+  scene.cluster.set_phase(state::CLUSTER_PHASE_RUNNING);
+  scene.seen.nodes = {"data-0", "data-1", "data-2"};
+  model::Request addition = scale(2);
+  addition.mutable_scale()->set_group("hot");
+  addition.mutable_scale()->mutable_add()->add_roles(model::NODE_ROLE_DATA);
+  const Circumstances given{.cluster = &scene.cluster, .seen = &scene.seen};
+  EXPECT_NE(preview(scale(1), given).data->obstacle, "");
+  const std::vector<model::Request> both{addition, scale(1)};
+  EXPECT_EQ(preview_each(both, given).back().data->obstacle, "");
+}
+
+TEST(DataMoved, AConstraintThatExcludesNoAgentIsPointedOut) {
+  Scene scene;
+  std::vector<Offer> agents(1);
+  agents[0].attributes["rack"] = "r1";
+  const OfferSet room(std::move(agents));
+  const auto told = [&](const char* attribute) {
+    model::Request request = resize(0);
+    model::Constraint& constraint = *request.mutable_resize()->mutable_placement()->add_constraints();
+    constraint.set_attribute(attribute);
+    constraint.set_operator_(model::CONSTRAINT_OPERATOR_UNLIKE);
+    constraint.set_value("r1");
+    return preview(request, {.cluster = &scene.cluster, .seen = &scene.seen, .room = &room}).sentences;
+  };
+  EXPECT_THAT(told("rak"), testing::Contains(HasSubstr("no agent has a rak that matches r1")));
+  EXPECT_THAT(told("rack"), testing::Not(testing::Contains(HasSubstr("no agent has"))));
 }
 
 TEST(DataMoved, ScaleInMovesWhatTheNodesKeepThatLeave) {

@@ -152,6 +152,21 @@ TEST_F(NodeGroups, CancellingTheAdditionOfARenameKeepsTheOldGroup) {
   EXPECT_THAT(members(), ElementsAre("node-0", "node-1", "node-2"));
 }
 
+TEST_F(NodeGroups, ARenameIsTakenBackOnlyAfterItsRemovalIsCancelled) {
+  const model::NodeGroup before = cluster().spec().node_groups(0);
+  ASSERT_EQ(change_group([](auto& group) {
+              group.set_name("next");
+              group.set_count(5);
+            }),
+            "");
+  simulation_.pass(2min);
+  EXPECT_NE(change_group([&](auto& group) { group = before; }), "");
+  EXPECT_EQ(ask(command::ControlOperation{cluster().queued_operations(0), command::OperationVerb::kCancel}), "");
+  ASSERT_EQ(define([](model::ClusterSpec& spec) { spec.mutable_node_groups()->RemoveLast(); }), "");
+  settle();
+  EXPECT_THAT(members(), ElementsAre("node-0", "node-1", "node-2"));
+}
+
 TEST_F(NodeGroups, ACancelledDiskTypeThatNoAgentHasReplacesNoNode) {
   ASSERT_EQ(change_group([](auto& group) { group.set_disk_type("nowhere"); }), "");
   simulation_.pass(5min);

@@ -72,7 +72,7 @@
       required: true
       content:
         application/json: {schema: {type: object, additionalProperties: true}}
-        application/merge-patch+json: {schema: {type: object, additionalProperties: true}}
+        application/merge-patch+json: {schema: {title: DefinitionMergePatch, type: object, additionalProperties: true}}
     responses:
       '200': {$ref: '#/components/responses/definition_steps'}
       '202': {$ref: '#/components/responses/definition_steps'}

@@ -45,6 +45,10 @@ Result<ManyPreviews::Row> ManyPreviews::judged(Row row) {
   row.impact = std::move(preview.impact);
   row.obstacles = std::move(preview.obstacles);
   if (preview.fit.is_known) row.fits = preview.fit.fits;
+  if (preview.data && !preview.data->obstacle.empty()) {
+    row.fits = false;
+    row.shown["why"] = "It would wait. " + preview.data->obstacle;
+  }
   return row;
 }
 

@@ -29,6 +29,8 @@ struct Ground {
   Time started_at = {};
   /// Whether `decide` would accept it now.
   std::function<Result<void>(const command::SubmitOperation&, const command::Caller&)> check;
+  /// Whether the cluster is polled and has not reported its health at `since` or later.
+  std::function<bool(const state::Cluster&, Time since)> awaits_health = [](const auto&, Time) { return false; };
 };
 
 }  // namespace esaas::campaigns

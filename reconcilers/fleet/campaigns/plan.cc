@@ -160,15 +160,20 @@ bool is_time_to_compare(const Campaign& campaign, const Ground& ground) {
   const Time until = from_us(campaign.watched_until_at_us());
   bool has_turned_red = false;
   bool lacks_load = false;
+  bool lacks_health = false;
   for (const CampaignStep& step : campaign.steps()) {
     for_each_watched(campaign, ground, step, [&](const state::Cluster& cluster, const model::Vitals& before) {
       if (cluster.phase() != state::CLUSTER_PHASE_RUNNING) return;
       has_turned_red |=
           cluster.health().status() == model::HEALTH_STATUS_RED && before.health() > model::HEALTH_STATUS_RED;
       lacks_load |= ground.now >= until && before.has_load() && !ground.load_of(cluster, measured_from(campaign));
+      // A hung cluster keeps its last health until its poll times out.
+      lacks_health |= ground.now >= until && watch_of(campaign) > Duration{} && model::is_known(cluster.health()) &&
+                      ground.awaits_health(cluster, until);
     });
   }
   if (has_turned_red) return true;
+  if (lacks_health) return false;
   const bool may_learn_more = lacks_load && watch_of(campaign) > Duration{} &&
                               ground.now < std::max(until, ground.started_at) + ground.load_patience;
   return ground.now >= until && !may_learn_more;

@@ -4,6 +4,7 @@
 #include <ranges>
 
 #include "core/base/contains.h"
+#include "core/model/constraint_pattern.h"
 #include "core/model/engine.h"
 #include "core/model/request.h"
 #include "core/state/companions.h"
@@ -38,6 +39,20 @@ state::Cluster cluster_met_by(const model::Request& request, const Circumstances
   return leaves_that_to_others ? when_converged(*given.cluster) : with_all_nodes(*given.cluster);
 }
 
+/// With the nodes that earlier operations add, and their empty disks. Nothing: they add none.
+std::optional<Observation> seen_with_newcomers(const state::Cluster& cluster, const Observation& seen) {
+  std::optional<Observation> later;
+  for (const state::Node& node : cluster.nodes()) {
+    if (node.ever_joined() || contains(seen.nodes, node.name())) continue;
+    if (!later) later = seen;
+    later->nodes.push_back(node.name());
+    NodeInfo& info = later->node_infos.emplace_back();
+    info.name = node.name();
+    info.disk_total_mib = info.disk_available_mib = node.resources().disk_mib();
+  }
+  return later;
+}
+
 class Previewer {
  public:
   Previewer(const model::Request& request, const Circumstances& given)
@@ -54,6 +69,7 @@ class Previewer {
     if (const auto begun = imagine_request(result_.after, request_); !begun && given_.is_queued)
       would_fail("It would be refused when its turn comes: " + begun.error().detail + ".");
     judge_nodes();
+    if (given_.room != nullptr) judge_constraints(*given_.room);
     add_deletions(before_, request_, impact_);
     if (request_.has_lifecycle() || request_.has_content()) judge_contents();
     if (request_.has_policies()) judge_policies();
@@ -99,6 +115,23 @@ class Previewer {
     const std::uint64_t moved = request_.has_move() ? course_.replaced.size() : 0;
     result_.nodes = {course_.restarted.size() + course_.replaced.size() - moved, course_.added + moved,
                      course_.removed.size() + moved, course_.all_at_once};
+  }
+
+  /// A misspelt `unlike` is kept by every node, and so would pass for a success.
+  void judge_constraints(const OfferSet& room) {
+    for (const model::Constraint& constraint : request_.resize().placement().constraints()) {
+      if (constraint.operator_() != model::CONSTRAINT_OPERATOR_UNLIKE) continue;
+      const re2::RE2 pattern(constraint.value(), model::constraint_pattern_options());
+      const OfferedValues& values = room.values_of(constraint.attribute());
+      const auto matches = [&](OfferedValues::Id id) {
+        const auto text = values.text(id);
+        return text && re2::RE2::FullMatch(std::string(*text), pattern);
+      };
+      if (std::ranges::none_of(std::views::iota(OfferedValues::Id{0}, static_cast<OfferedValues::Id>(values.size())),
+                               matches))
+        tell("Check the constraint: no agent has a " + constraint.attribute() + " that matches " + constraint.value() +
+             ".");
+    }
   }
 
   void judge_contents() {
@@ -154,7 +187,9 @@ class Previewer {
   void judge_data() {
     std::set<std::string> replaced;
     for (const Course::Member& one : course_.replaced) replaced.insert(one.node->name());
-    result_.data = data_moved(before_, request_, given_.seen, given_.why_unseen, replaced);
+    const bool meets_later_nodes = given_.is_queued && given_.seen != nullptr && moves_what_nodes_keep(request_);
+    const auto later = meets_later_nodes ? seen_with_newcomers(before_, *given_.seen) : std::nullopt;
+    result_.data = data_moved(before_, request_, later ? &*later : given_.seen, given_.why_unseen, replaced);
     const bool is_up_to_the_engine = !request_.index_settings().routing().empty() || request_.has_restore_kept() ||
                                      steers_shards(request_.settings());
     if (is_up_to_the_engine) impact_.unknown.emplace("data_moved");

@@ -148,8 +148,10 @@ class ClusterCheck {
   void check_node(const state::Node& node) const {
     const state::Task& task = node.task();
     if (task.joined()) return;
+    const bool has_dropped_out =
+        task.has_left_at_us() && task.state() == model::TASK_STATE_RUNNING && !task.kill_intended();
     const bool is_stopped_on_purpose =
-        node.removing() || node.has_restart() || node.has_growth() || cluster_.has_full_restart();
+        !has_dropped_out && (node.removing() || node.has_restart() || node.has_growth() || cluster_.has_full_restart());
     if (!failure_of(node).empty()) {
       add_failure(node, "");
     } else if (runs_ && cluster_.bootstrapped() && node.ever_joined() && !is_stopped_on_purpose) {

@@ -67,7 +67,8 @@ void Campaigns::advance(const model::Campaign& campaign, Time now) {
       .check = [&](const command::SubmitOperation& operation, const command::Caller& caller) -> Result<void> {
         ESAAS_CHECK(controller_.decide({operation, caller, {}, {}}, 0, now));
         return {};
-      }};
+      },
+      .awaits_health = [&](const state::Cluster& cluster, Time since) { return polls_.awaits(cluster, since, now); }};
   campaigns::Plan plan = campaigns::plan(campaign, ground);
   const std::string id = campaign.id();  // the events may end it
   const command::Caller caller = command::caller_of(campaign);

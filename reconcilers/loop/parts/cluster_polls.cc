@@ -129,6 +129,14 @@ void ClusterPolls::ask_at_once(const std::string& cluster, Time now) {
   if (!under_way_.contains(cluster)) due_.set(cluster, now);
 }
 
+bool ClusterPolls::awaits(const state::Cluster& cluster, Time since, Time now) {
+  if (command::hang_of(cluster) != nullptr || address_of(cluster).nodes.empty()) return false;
+  const reconcile::Observation* seen = newest(cluster.name());
+  if (seen != nullptr && seen->observed_at >= since && model::is_known(seen->health)) return false;
+  ask_at_once(cluster.name(), now);
+  return true;
+}
+
 void ClusterPolls::begin(Time now) {
   std::int64_t place = -kAskedAtOnce;
   const auto& clusters = journal_.state().clusters;

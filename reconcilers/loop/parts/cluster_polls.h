@@ -33,6 +33,8 @@ class ClusterPolls {
   void begin(Time now);
   /// Asks the cluster now.
   void ask_at_once(const std::string& cluster, Time now);
+  /// True, and asks it now, if the cluster is polled and has not reported its health at `since` or later.
+  bool awaits(const state::Cluster& cluster, Time since, Time now);
   /// Asks again as soon as what happens with the cluster needs it.
   void plan(const std::string& name, Time now);
   /// Asks those whose time has come, as far as there is room; an answer makes room.
