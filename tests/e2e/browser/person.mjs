@@ -231,6 +231,7 @@ export class Person {
       const view = `${name}-${this.language}-${width}-${colorScheme}`;
       await page.setViewportSize({ ...viewport, width });
       await page.emulateMedia({ colorScheme });
+      await page.evaluate(() => scrollTo(0, 0)); // or a sticky panel is pictured halfway down
       await this.settled();
       await page.screenshot({ path: `${setup.pictures}/${view}.png`, fullPage: true, caret: "initial" });
       if (await page.evaluate(() => document.documentElement.scrollWidth > innerWidth))

@@ -159,10 +159,10 @@ export default {
     await colleague.sees("768 MiB", colleague.fact("Memory"));
   },
 
-  async "no move is offered to a platform that its own does not reach"() {
-    assert.equal((await api("GET", "/v1/platforms")).items.length, 2);
-    await change("Restart");
-    assert.equal(await operator.find("link", "Move").count(), 0);
+  async "learn why it cannot move to Kubernetes"() {
+    await change("Move");
+    await operator.page.getByText("esaas cluster copy").first().waitFor();
+    await operator.look("move");
   },
 
   async upgrade() {

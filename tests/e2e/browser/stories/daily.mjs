@@ -82,7 +82,7 @@ export default {
   async "find how many more nodes fit"() {
     await inClicks(1, async () => {
       await admin.open("Capacity");
-      await admin.sees(/^4$/, admin.fact("More nodes"));
+      await admin.sees(/^9$/, admin.fact("More nodes"));
       await admin.look("capacity");
     });
   },
