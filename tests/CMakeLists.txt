@@ -126,13 +126,17 @@ esaas_add_test(kept_contract_test manual ${python_with_yaml} ${CMAKE_CURRENT_SOU
                $<TARGET_FILE:esaas> ${PROJECT_BINARY_DIR}/api/openapi.yaml)
 
 esaas_test_program(simulation_test SOURCES simulation/**_test.cc DEPS esaas_simulation_parts esaas_allocator)
-esaas_add_test(simulation_parts_test unit simulation_test --gtest_filter=-*Seeds.*:LongRecoveries.*)
+esaas_add_test(simulation_parts_test unit simulation_test --gtest_filter=-*Seeds.*:LongRecoveries.*:Shapes/Previews.*)
+foreach(shard RANGE 2)
+  esaas_add_test(previews_test_${shard} simulation simulation_test --gtest_filter=Shapes/Previews.*)
+  set_property(TEST previews_test_${shard} APPEND PROPERTY ENVIRONMENT GTEST_TOTAL_SHARDS=3 GTEST_SHARD_INDEX=${shard})
+endforeach()
 set(plain_seeds FewSeeds.Plain:FewSeeds.LeadOut)
 esaas_add_test(simulation_test simulation simulation_test --gtest_filter=${plain_seeds})
 esaas_add_test(simulation_features_test simulation simulation_test --gtest_filter=FewSeeds.*-${plain_seeds})
 # These two cost half of a simulation's time. The unit tests have them, and so has a failed seed that is run again by hand.
 # With no frame at all, LeakSanitizer would report nothing.
-set_property(TEST simulation_test simulation_features_test APPEND
+set_property(TEST simulation_test simulation_features_test previews_test_0 previews_test_1 previews_test_2 APPEND
              PROPERTY ENVIRONMENT ASAN_OPTIONS=malloc_context_size=2:detect_stack_use_after_return=0)
 esaas_add_test(long_simulation_test long-simulation simulation_test --gtest_filter=Seeds.*:LongRecoveries.*)
 set_tests_properties(long_simulation_test PROPERTIES TIMEOUT 1800)
