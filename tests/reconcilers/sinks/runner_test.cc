@@ -284,11 +284,11 @@ TEST_F(SinkRunner, ASinkThatIsRemovedGetsNothingMore) {
   ASSERT_TRUE(eventually([&] { return has_come_to_the_end("gone"); }));
   front_.must(command::RemoveSink{.name = "gone", .method = {}, .url = {}, .reason = {}});
   ASSERT_TRUE(eventually([&] { return !runner_->progress("gone"); }));
-  const auto taken = receiver_.taken("gone").size();
+  const auto removed_seq = front_.log.last_seq();  // a delivery of events up to here may still be under way
   append(10);
   configure("stays", 1);
   ASSERT_TRUE(eventually([&] { return has_come_to_the_end("stays"); }));
-  EXPECT_EQ(receiver_.taken("gone").size(), taken);
+  EXPECT_LE(receiver_.taken("gone").back(), removed_seq);
 }
 
 TEST_F(SinkRunner, AnotherFromSeqBeginsThere) {
