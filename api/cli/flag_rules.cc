@@ -76,6 +76,8 @@ void report_unused_flags(const CLI::App& app, const Session& session) {
   }
   if (!use.format && session.output != "table") report(app, {"--output"}, "on this output");
 
+  if (command.get_option_no_throw("--apply") != nullptr && !is_typed(command, "--apply"))
+    return report(command, {"--reason", "--timeout", "--dry-run"}, "here: nothing is changed without --apply");
   if (!use.change) {
     report(command, {"--reason", "--emergency", "--idempotency-key", "--if-match", "--confirm", "--dry-run", "--wait"},
            "here: no change was requested");

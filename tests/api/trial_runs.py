@@ -23,6 +23,7 @@ NOT_RUN = {"serve": "never ends", "agent firewall": "changes this machine", "log
 OWN_FORMAT = {"completion", "bill show --html", "cluster show --ca", "usage --export", "cluster search --request", "campaign wait --ready"}
 # Flags that act only in a situation that these runs do not have.
 UNSEEN = {"top --once": "at a terminal", "operation list --limit": "with several finished operations",
+          "cluster import --disk-mib": "in an export whose apps have no disks",
           "log replay --what-if --from": "in a log with a running cluster",
           **{f"{words} --timeout": "while it has to wait" for words in ("operation wait", "campaign wait", "campaign wait --ready", "agent wait")}}
 # By "COMMAND NAME", by name, or by type.
