@@ -242,6 +242,20 @@ TEST_F(FollowingTest, AnIncompleteCopyCannotBeForcedToTakeOver) {
   EXPECT_TRUE(story_.cluster().following().forced());
 }
 
+TEST_F(FollowingTest, AForcedSwitchWaitsOnlyAMinuteForARedStandby) {
+  story_.accept(on("next", R"({"copy":{"source":"search","standby":true}})"));
+  EXPECT_EQ(answer({}), model::COPY_STAGE_FOLLOWING);
+  for (const int red_s : {60, 20}) {
+    seen_.health.set_status(model::HEALTH_STATUS_RED);
+    story_.accept(on("next", R"({"switch_over":{"force":true,"confirm":"next"}})"));
+    story_.now += std::chrono::seconds{red_s};
+    settle();
+    seen_.health.set_status(model::HEALTH_STATUS_GREEN);
+    settle();
+    EXPECT_EQ(story_.cluster().following().forced(), red_s == 20) << ended_.detail();
+  }
+}
+
 TEST_F(FollowingTest, AForcedSwitchRemembersWhatBlockedTheLastOne) {
   story_.accept(on("next", R"({"copy":{"source":"search"}})"));
   EXPECT_EQ(answer({}), model::COPY_STAGE_COMPARING);

@@ -305,9 +305,15 @@ class Follower {
     if (!still_fits()) return;
     if (request().release().detach() || is_of_url()) return detach();
     if (request().has_release()) return act(cluster_released(view_), operation_->warrant());
-    if (!view_.is_known_and_not_red())
-      return operation_->fail("The cluster is red or does not answer, so it cannot take over.");
-    take_over(true, "The switch from " + next_.source() + " was forced.", operation_->warrant());
+    if (view_.is_known_and_not_red())
+      return take_over(true, "The switch from " + next_.source() + " was forced.", operation_->warrant());
+    // One missed poll, or a new index without its primary, passes. Much later, a switch would surprise its author.
+    const Time end =
+        from_us(operation_->record().started_at_us()) + view_.with_slowness(view_.settings().unanswered_max);
+    if (view_.now() >= end) return operation_->fail("The cluster is red or does not answer, so it cannot take over.");
+    operation_->hold(rule::kSideOperationWaitsForHealth,
+                     "The cluster is red or does not answer; the switch waits about a minute for it to recover.");
+    operation_->check_at(end);
   }
 
   void take_over(bool forced, const std::string& why, const model::Warrant& warrant) {
