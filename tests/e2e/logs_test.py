@@ -177,7 +177,7 @@ class Logs(LogStory):
         time.sleep(2)  # the requests so far count too
         answered, seconds = statuses()
         assert 429 in answered and 0 < answered.count(200) <= 5 * (seconds + 2), (answered, seconds)
-        self.do("limit", "--concurrent", "1")
+        self.do("limit", "--rate", "0", "--concurrent", "1")
         assert set(statuses()[0]) == {200, 429}
         self.do("limit", "--remove")
         assert set(statuses()[0]) == {200} and self.attempts() == attempts
