@@ -174,8 +174,7 @@ class FullDisk:
         assert refused.returncode != 0 and "free space" in refused.stderr, refused
         with tempfile.NamedTemporaryFile("w", dir="/dev/shm") as password:
             print("a-password-for-tests", file=password, flush=True)
-            refused = self.esaas.run("cluster", "user", "set", "stays", "guest", "--role", "writer", "--password-file",
-                                     password.name, check=False)
+            refused = self.esaas.run("cluster", "proxy", "set", "stays", "--user", f"guest:{password.name}", check=False)
         assert refused.returncode != 0 and "space" in refused.stderr, f"a secret is refused as a change is: {refused}"
         assert self.esaas.json("tenant", "list"), "reads go on"
 
