@@ -5,12 +5,13 @@ the handlers, and the server's table of routes.
 openapi.yaml and routes/*/*.yaml are written by hand. What they refer to as `state.Cluster`, `event.Event` and so on are messages of the .proto
 files, as core/base/proto_json.h shows them, with the comments that stand there; `asked.ClusterSpec` is one of core/model in
 a request. openapi_examples.json has an example for each request and answer, which tests/api/openapi_answers_test.py writes
-and checks.
+and checks. As in protobuf, a message there leaves out the members that have their default; the description shows them.
 """
 
 import json
 import re
 import sys
+from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
@@ -27,6 +28,7 @@ SCALARS: dict[str, Schema] = {
     "double": {"type": "number"}, "int32": {"type": "integer"}, "int64": {"type": "integer"},
     "uint32": {"type": "integer", "minimum": 0}, "uint64": {"type": "integer", "minimum": 0},
 }
+DEFAULTS: dict[str, type] = {"string": str, "boolean": bool, "integer": int, "number": int, "array": list}
 # In a request a message of core/model may lack any member: there it has this prefix.
 ASKED = "asked."
 # What no answer shows (api/routes/present.cc).
@@ -133,31 +135,44 @@ def add_messages(document: Schema) -> None:
         waiting |= {one for one in used if one not in schemas}
 
 
+def defaults_in(value: Any, schema: Schema, schemas: Schema) -> Iterator[tuple[Schema, str, Any]]:
+    """(message, member, default) for each member that a protobuf message within `value` always shows."""
+    if "$ref" in schema:
+        name = schema["$ref"].rsplit("/", 1)[1]
+        schema = schemas[name]
+        for member in schema.get("required", ()) if "." in name else ():
+            yield value, member, DEFAULTS[schema["properties"][member]["type"]]()
+    parts = [(value, part) for part in schema.get("allOf", ())]
+    if isinstance(value, list):
+        parts += [(item, schema.get("items", {})) for item in value]
+    elif isinstance(value, dict):
+        parts += [(value[member], part) for member, part in schema.get("properties", {}).items() if member in value]
+    for one, part in parts:
+        yield from defaults_in(one, part, schemas)
+
+
+def example_places(document: Schema) -> Iterator[tuple[Schema, str, str, Schema]]:
+    """(operation, status, declaration as text, a copy of what it declares) for each request and answer, by path in the alphabet."""
+    for _, _, operation in operations_of(dict(sorted(document["paths"].items()))):
+        for status, place in [("request", operation.get("requestBody")), *operation["responses"].items()]:
+            if place is not None and status != "default":
+                kind = json.dumps(place)
+                if "$ref" in place:
+                    section, name = place["$ref"].split("/")[-2:]
+                    place = document["components"][section][name]
+                yield operation, status, kind, json.loads(json.dumps(place))
+
+
 def add_examples(document: Schema, examples: dict[str, dict[str, Any]]) -> None:
     """Each operation has its own; where it has none, that of the first path in the alphabet with the same request or answer."""
-    places = []
-    shared: dict[str, Any] = {}
-    for _, path in sorted(document["paths"].items()):
-        for verb, operation in path.items():
-            if verb == "parameters":
-                continue
-            known = examples.get(operation["operationId"], {})
-            for status, place in [("request", operation.get("requestBody")), *operation["responses"].items()]:
-                if place is None or status == "default":
-                    continue
-                kind = json.dumps(place)
-                if status in known:
-                    shared.setdefault(kind, known[status])
-                places.append((operation, status, kind, known.get(status)))
-    for operation, status, kind, example in places:
+    places = [(*one, examples.get(one[0]["operationId"], {}).get(one[1])) for one in example_places(document)]
+    shared = {kind: example for _, _, kind, _, example in reversed(places) if example is not None}
+    for operation, status, kind, place, example in places:
         example = shared.get(kind) if example is None else example
-        place = json.loads(kind)
-        if "$ref" in place:
-            section, name = place["$ref"].split("/")[-2:]
-            place = json.loads(json.dumps(document["components"][section][name]))
-        for media, content in place.get("content", {}).items():
-            if example is not None and media == "application/json":
-                content.setdefault("example", example)
+        if example is not None and (content := place.get("content", {}).get("application/json")):
+            for message, member, default in defaults_in(example, content["schema"], document["components"]["schemas"]):
+                message.setdefault(member, default)
+            content.setdefault("example", example)
         if status == "request":
             operation["requestBody"] = place
         else:
@@ -190,7 +205,7 @@ def mark_integers(value: Any) -> None:
         mark_integers(one)
 
 
-def describe(paths: Schema) -> Schema:
+def without_examples(paths: Schema) -> Schema:
     document: Schema = load(TOP / "api/openapi.yaml")
     components = document.pop("components")
     for file in sorted(TOP.glob("api/routes/*/schemas.yaml")):
@@ -201,6 +216,11 @@ def describe(paths: Schema) -> Schema:
     add_messages(document)
     offer_messages(document)
     mark_integers(document)
+    return document
+
+
+def describe(paths: Schema) -> Schema:
+    document = without_examples(paths)
     add_examples(document, json.loads((TOP / "api/openapi_examples.json").read_text()))
     return document
 

@@ -9,7 +9,7 @@ info:
     Names are snake_case. Moments are RFC 3339 in UTC. Changes answer 202 once they are durable in the event log; what they
     lead to is followed at `/v1/operations/{operation}`. Errors are RFC 9457 problem details that name the field and the
     rule. Unknown fields and query parameters are refused, and so is a field that one object has twice. A token of one tenant
-    finds other tenants' things as 404.
+    finds other tenants' things as 404. In the examples of answers, lists are shortened, so counts and totals may exceed them.
 
     Sentences are English. With the header `ESaaS-Messages: true`, a JSON answer also has the member `messages`, with the id
     and the values of each sentence in it, so that a client can show them in another language.
@@ -148,9 +148,6 @@ components:
     node_log:
       description: The lines, oldest first, and the failure that a task of the node was last explained by
       content: {application/json: {schema: {$ref: '#/components/schemas/node_log'}}}
-    page:
-      description: Items, and next_cursor when there are more
-      content: {application/json: {schema: {$ref: '#/components/schemas/page'}}}
     audit:
       description: Entries, next_cursor when there are more, and how many match in all; or lines of CSV
       content:
@@ -306,7 +303,7 @@ components:
             type: object
             required: [kind, name]
             properties:
-              kind: {type: string, description: 'cluster, volume, index, snapshot, writes, or a kind of declared content'}
+              kind: {type: string, description: 'cluster, volume, index, shards (some of the index that is named), snapshot, writes, or a kind of declared content'}
               name: {type: string}
               cluster: {type: string, description: In a sum over clusters}
         data_deleted_more: {type: integer, description: 'A sum over clusters lists 1000; so many more are deleted'}

@@ -2,8 +2,9 @@
 
 ANSWERS is what api_routes_test (ESAAS_RECORDED_ANSWERS) and served_answers_test.py wrote down of their requests and answers. Each answer,
 refusals too, has to be what the description says, without a member that it does not name, and each request and answer has to have an
-example. An empty list fits any description of its items. So each route has to have answered, and each object that openapi.yaml describes
-has to have been in an answer. --write takes new examples from what was answered into api/openapi_examples.json.
+example that fits. An empty list fits any description of its items. So each route has to have answered, and each object that openapi.yaml
+describes has to have been in an answer. --write takes new examples from what was answered into api/openapi_examples.json, without what
+repeats (`to_store`).
 """
 
 import collections
@@ -20,6 +21,7 @@ import describe  # noqa: E402
 TYPES = {"object": dict, "array": list, "string": str, "integer": int, "boolean": bool, "number": (int, float)}
 MOMENT = re.compile(r"\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?(Z|[+-]\d\d:\d\d)$")
 EXAMPLE_MAX = 1500  # characters: of those that are no longer than this the one that says most
+ITEMS_MAX = 8  # of a list of plain values in an example of an answer
 # Their answers are not held against the description.
 NEED_MORE_THAN_THESE_TESTS = {
     "controller",  # Kafka
@@ -155,6 +157,49 @@ def value_of(example):
     return (is_short, len(set(re.findall(r'"(\w+)":', text))) if is_short else 0, -len(text))
 
 
+def members_in(value, path=""):
+    if isinstance(value, dict):
+        return {found for name, one in value.items() for found in {f"{path}.{name}", *members_in(one, f"{path}.{name}")}}
+    return {found for item in value for found in members_in(item, path)} if isinstance(value, list) else set()
+
+
+def shortened(value):
+    """A list of objects keeps those that show a member which the others lack."""
+    if isinstance(value, dict):
+        return {name: shortened(one) for name, one in value.items()}
+    if not isinstance(value, list):
+        return value
+    if not members_in(value):
+        return value[:ITEMS_MAX]
+    kept = {}
+    for index, item in sorted(enumerate(value), key=lambda one: -len(members_in(one[1]))):
+        if members_in(item) - members_in(list(kept.values())):
+            kept[index] = item
+    return [shortened(kept[index]) for index in sorted(kept)]
+
+
+def to_store(examples):
+    """Without all that describe.py supplies: examples in the declarations, those of an earlier route, and protobuf's defaults."""
+    document = describe.without_examples(describe.without_internals(describe.read_paths()))
+    stored, shared = collections.defaultdict(dict), {}
+    for operation, status, kind, place in describe.example_places(document):
+        example = examples.get(operation["operationId"], {}).get(status)
+        content = place.get("content", {}).get("application/json")
+        if example is None or "example" in content:
+            continue
+        if status != "request":
+            example = shortened(example)
+        for message, member, default in list(describe.defaults_in(example, content["schema"], document["components"]["schemas"])):
+            if message.get(member) == default:
+                del message[member]
+        first = shared.get(kind)
+        shared.setdefault(kind, example)
+        # Accepted operations differ only in their numbers.
+        if example != first and not ("responses/accepted" in kind and members_in(example) == members_in(first)):
+            stored[operation["operationId"]][status] = example
+    return json.dumps({name: dict(sorted(stored[name].items())) for name in sorted(stored)}, indent=1, ensure_ascii=False) + "\n"
+
+
 def main(files, write=False):
     document = describe.describe(describe.without_internals(describe.read_paths()))
     checker = Checker(document)
@@ -186,7 +231,7 @@ def main(files, write=False):
         if isinstance(value, (dict, list)):
             for one in checker.problems(value, content["schema"]):
                 problems[f"{name} {status}{one}"] += 1
-        if isinstance(value, (dict, list)):
+        if isinstance(value, (dict, list)) and "replayed" not in value:
             best[name][status] = max(best[name].get(status, value), value, key=value_of)
         asked = operation.get("requestBody")
         if answer["asked"] and asked:
@@ -201,9 +246,7 @@ def main(files, write=False):
                     problems[f"{name} request{one}"] += 1
                 best[name]["request"] = max(best[name].get("request", request), request, key=value_of)
     if write:
-        file = TOP / "api/openapi_examples.json"
-        examples = {name: dict(sorted(best[name].items())) for name in sorted(best)}
-        file.write_text(json.dumps(examples, indent=1, ensure_ascii=False) + "\n")
+        (TOP / "api/openapi_examples.json").write_text(to_store(best))
     never = unseen(checker, operations, answered)
     problems.update(f"{name}: was in no answer" for name in never - NEED_MORE_THAN_THESE_TESTS)
     problems.update(f"{name}: was in an answer, and is listed as needing more" for name in NEED_MORE_THAN_THESE_TESTS - never)
@@ -216,7 +259,11 @@ def main(files, write=False):
                 if media == "application/json" and "example" not in content:
                     lacking += 1
                     print(f"{operation['operationId']} {status}: has no example")
-    print(f"{count} answers, {len(problems)} problems, {lacking} without an example")
+                elif media == "application/json":
+                    for one in checker.problems(content["example"], content["schema"]):
+                        lacking += 1
+                        print(f"{operation['operationId']} {status}: its example is out of date: {one}")
+    print(f"{count} answers, {len(problems)} problems, {lacking} without a valid example")
     return 1 if problems or lacking or count < 500 else 0
 
 
