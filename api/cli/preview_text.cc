@@ -37,7 +37,8 @@ std::string deletions_in_words(const json::object& impact) {
   for (std::size_t at = 0; at < std::min(all.size(), kDeletionsNamed); ++at) {
     const std::string cluster = text_at(all[at], {"cluster"});
     const std::string name = text_at(all[at], {"name"});
-    names.push_back(text_at(all[at], {"kind"}) + " " + name +
+    const std::string kind = text_at(all[at], {"kind"});
+    names.push_back(kind + (kind == "shards" ? " of " : " ") + name +
                     (cluster.empty() || cluster == name ? "" : " in " + cluster));
   }
   const auto more = std::ssize(all) - std::ssize(names) + number_at(impact, {"data_deleted_more"});

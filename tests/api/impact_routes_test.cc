@@ -1,6 +1,7 @@
 // Campaigns, definitions and tenants' policies have the preview of a single request, and add it up.
 
 #include <gmock/gmock.h>
+#include <google/protobuf/text_format.h>
 #include <boost/json/serialize.hpp>
 
 #include "core/base/json_reading.h"
@@ -146,6 +147,118 @@ TEST_F(ImpactRoutes, TheStepsOfADefinitionBuildOnEachOtherAfterOneLook) {
   EXPECT_EQ(text_at(preview, {"impact", "reversible"}), "false");
   EXPECT_TRUE(is_true(preview, {"impact", "access_widened"}));
   EXPECT_EQ(api_.front.looks, 1U);
+}
+
+/// Both clusters have node data-N on agent-N. Index `solo` has its only copy on data-0, and `both` two elsewhere.
+class ImpactOnNodes : public ImpactRoutes {
+ protected:
+  ImpactOnNodes() {
+    api_.front.books.emplace();
+    reconcile::Observation& seen = *api_.front.observation;
+    seen.asked.stores = true;
+    seen.indices = {{.name = "both", .shards = 1, .replicas = 1, .auto_expand_replicas = {}},
+                    {.name = "solo", .shards = 1, .auto_expand_replicas = {}}};
+    seen.shards = {{"both", 0, true, model::ShardState::kStarted, "data-1", ""},
+                   {"both", 0, false, model::ShardState::kStarted, "data-2", ""},
+                   {"solo", 0, true, model::ShardState::kStarted, "data-0", ""}};
+    for (const std::string number : {"0", "1", "2"}) {
+      reconcile::AgentStock& agent = api_.front.stock.agents.emplace_back();
+      agent.room.agent_id = agent.room.hostname = "agent-" + number;
+      seen.nodes.push_back("data-" + number);
+      seen.stores.push_back({"data-" + number, {{number == "0" ? "solo" : "both", 1000}}});
+      for (const char* cluster : {"a", "b"}) join(cluster, number);
+    }
+  }
+
+  void happen(const std::string& cluster, const std::string& text) {
+    event::Event event;
+    ASSERT_TRUE(google::protobuf::TextFormat::ParseFromString(text, &event)) << text;
+    event.set_cluster(cluster);
+    event.set_tenant("shop");
+    api_.front.append(event);
+  }
+  void join(const std::string& cluster, const std::string& number) {
+    const std::string node = "node: 'data-" + number + "'";
+    const std::string size = " resources { cpus_milli: 500 mem_mib: 512 disk_mib: 1024 }";
+    const std::string agent = "'agent-" + number + "'";
+    happen(cluster, "node_added { " + node + " group: 'data'" + size + " }");
+    happen(cluster, "place_intended { " + node + " place { agent_id: " + agent + " hostname: " + agent + size + " } }");
+    happen(cluster, "place_reserved { " + node + " }");
+    happen(cluster, "task_launch_intended { " + node + " task_id: 't' agent_id: " + agent + " }");
+    happen(cluster, "task_status_changed { " + node + " task_id: 't' state: TASK_STATE_RUNNING }");
+    happen(cluster, "node_joined { " + node + " task_id: 't' }");
+  }
+  json::object loss_of(const std::string& number) {
+    for (const char* cluster : {"a", "b"})
+      happen(cluster, "task_status_changed { node: 'data-" + number + "' task_id: 't' state: TASK_STATE_UNREACHABLE }");
+    return dry_run("POST", "/v1/agents/agent-" + number + "/lost", "{}");
+  }
+};
+
+TEST_F(ImpactOnNodes, AnEvacuationMovesTheDataOfEveryCluster) {
+  const json::object preview = dry_run("POST", "/v1/agents/agent-1/evacuate", "{}");
+  EXPECT_EQ(number_at(preview, {"impact", "data_moved", "bytes_min"}), 2000);
+  EXPECT_EQ(text_at(preview, {"impact", "outage"}), "none");
+  EXPECT_TRUE(is_true(preview, {"impact", "address_changed"}));
+  EXPECT_EQ(text_at(preview, {"impact", "unknown"}), "[]");
+  api_.front.observation.reset();
+  EXPECT_THAT(text_at(dry_run("POST", "/v1/agents/agent-1/evacuate", "{}"), {"impact", "unknown"}),
+              HasSubstr("data_moved"));
+}
+
+TEST_F(ImpactOnNodes, ARebootMovesOnlyTheNodesWithALastCopy) {
+  const json::object one = dry_run("POST", "/v1/agents/agent-0/reboot", R"({"deadline_s":600})");
+  EXPECT_THAT(text_at(one, {"consequences"}), HasSubstr("b/data-0 moves first"));
+  const json::object all = dry_run("POST", "/v1/campaigns", R"({"agents":{"reboot_s":600}})");
+  EXPECT_EQ(number_at(all, {"impact", "restarts"}), 4);
+  EXPECT_EQ(number_at(all, {"impact", "data_moved", "bytes_min"}), 2000);
+  EXPECT_EQ(text_at(all, {"impact", "outage"}), "none");
+  const json::object service = dry_run("POST", "/v1/campaigns", R"({"agents":{}})");
+  EXPECT_EQ(number_at(service, {"impact", "restarts"}), 0);
+  EXPECT_EQ(number_at(service, {"impact", "data_moved", "bytes_min"}), 6000);
+  EXPECT_THAT(text_at(service, {"consequences"}), HasSubstr("address that ends or changes: 2 (a, b)"));
+}
+
+TEST_F(ImpactOnNodes, ALossNamesTheOnlyCopies) {
+  EXPECT_EQ(text_at(loss_of("1"), {"impact", "data_deleted"}), "[]");
+  const json::object preview = loss_of("0");
+  EXPECT_EQ(text_at(preview, {"impact", "data_deleted"}),
+            R"([{"kind":"shards","name":"solo","cluster":"a"},{"kind":"shards","name":"solo","cluster":"b"}])");
+  EXPECT_EQ(text_at(preview, {"impact", "reversible"}), "false");
+  EXPECT_THAT(text_at(preview, {"consequences"}), HasSubstr("Cluster a loses the only known copy"));
+  EXPECT_EQ(array_at(dry_run("POST", "/v1/clusters/b/nodes/data-0/lost", "{}"), {"impact", "data_deleted"}).size(), 1U);
+  api_.front.observation.reset();
+  EXPECT_THAT(text_at(loss_of("0"), {"impact", "unknown"}), HasSubstr("data_deleted"));
+}
+
+TEST_F(ImpactOnNodes, ACampaignSaysWhichDrainCannotEnd) {
+  const std::string request = R"({"scale":{"group":"data","count":2}})";
+  EXPECT_THAT(text_at(campaign(request), {"items"}), testing::Not(HasSubstr("It would wait")));
+  api_.front.observation->indices.front().replicas = 2;
+  api_.front.observation->shards.push_back({"both", 0, false, model::ShardState::kStarted, "data-0", ""});
+  const json::object preview = campaign(request);
+  const json::value& row = preview.at("items").at(0);
+  EXPECT_THAT(text_at(row, {"why"}), testing::StartsWith("It would wait. There is no room for all copies"));
+  EXPECT_THAT(text_at(row, {"impact", "unknown"}), HasSubstr("seconds"));
+  EXPECT_THAT(text_at(preview, {"consequences"}), HasSubstr("would wait for room: 2 (a, b)"));
+}
+
+TEST_F(ImpactOnNodes, ACampaignShowsTheConditionsOfItsWave) {
+  command::StartCampaign start;
+  start.plan.mutable_request()->mutable_restart();
+  const std::string id = api_.front.must(start).operation_id;
+  const auto shown = [&] { return api_.connect()->request("GET", "/v1/campaigns/" + id).json(); };
+  for (const char* cluster : {"a", "b"}) {
+    happen(cluster, "cluster_bootstrapped {}");
+    happen(cluster, "cluster_health_changed { after { status: HEALTH_STATUS_RED } }");
+  }
+  EXPECT_FALSE(shown().contains("conditions"));
+  happen("", "operation_id: '" + id + "' campaign_step_began { target: 'a' wave: 1 }");
+  const json::array conditions = array_at(shown(), {"conditions"});
+  ASSERT_FALSE(conditions.empty());
+  const json::array listed = array_at(api_.connect()->request("GET", "/v1/conditions?cluster=a").json(), {"items"});
+  EXPECT_THAT(conditions, testing::IsSubsetOf(listed));
+  EXPECT_EQ(text_at(conditions.front(), {"type"}), "red");
 }
 
 class ImpactOfSlowClusters : public ImpactRoutes {

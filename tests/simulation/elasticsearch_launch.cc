@@ -45,6 +45,8 @@ Result<void> must_be(const Settings& settings, const std::string& key, const std
 
 /// The version that is unpacked: "elasticsearch-7.17.28" is where the program is.
 Result<model::Version> version_of(std::string_view line) {
+  // OpenSearch elects and allocates like the Elasticsearch that it was forked from.
+  if (line.contains("home=$(readlink -f 'opensearch-")) return model::Version{.major = 7, .minor = 10, .patch = 2};
   constexpr std::string_view kHome = "home=$(readlink -f 'elasticsearch-";
   const auto begin = line.find(kHome);
   if (begin == std::string_view::npos) return bad("nothing says where the program is");
@@ -56,8 +58,10 @@ Result<model::Version> version_of(std::string_view line) {
 }
 
 Result<Settings> read_settings(const std::vector<std::string>& words, std::string_view option) {
-  constexpr std::string_view kProgram = "/bin/elasticsearch";
-  if (words.size() < 2 || words[0] != "exec" || !words[1].ends_with(kProgram)) {
+  const auto is_engine = [](const std::string& path) {
+    return path.ends_with("/bin/elasticsearch") || path.ends_with("/bin/opensearch");
+  };
+  if (words.size() < 2 || words[0] != "exec" || !is_engine(words[1])) {
     return bad("the last command does not exec bin/elasticsearch");
   }
   Settings settings;
@@ -130,8 +134,9 @@ Result<void> read_discovery(const Settings& settings, ElasticsearchLaunch& launc
   if (launch.version.major >= 7) {
     ESAAS_TRY(launch.transport_port, number(settings, "transport.port"));
     ESAAS_TRY(launch.seed_hosts, seeds(settings, "discovery.seed_hosts"));
-    const auto first = settings.find("cluster.initial_master_nodes");
-    if (first != settings.end()) launch.initial_master_nodes = list_of(first->second);
+    for (const char* key : {"cluster.initial_master_nodes", "cluster.initial_cluster_manager_nodes"}) {
+      if (settings.contains(key)) launch.initial_master_nodes = list_of(settings.at(key));
+    }
     if (settings.contains("discovery.zen.minimum_master_nodes")) return bad("masters are counted in 7.x");
     return {};
   }
@@ -144,14 +149,14 @@ Result<void> read_discovery(const Settings& settings, ElasticsearchLaunch& launc
   return must_be(settings, "node.max_local_storage_nodes", "1");
 }
 
-Result<void> read_roles(const Settings& settings, ElasticsearchLaunch& launch) {
-  if (launch.version.major < 8) {
+Result<void> read_roles(const Settings& settings, bool is_opensearch, ElasticsearchLaunch& launch) {
+  if (launch.version.major < 8 && !is_opensearch) {
     ESAAS_TRY(launch.master_eligible, flag(settings, "node.master"));
     ESAAS_TRY(launch.holds_data, flag(settings, "node.data"));
     return {};
   }
   ESAAS_TRY(const std::string roles, required(settings, "node.roles"));
-  launch.master_eligible = contains(list_of(roles), "master");
+  launch.master_eligible = contains(list_of(roles), is_opensearch ? "cluster_manager" : "master");
   launch.holds_data = std::ranges::any_of(list_of(roles), [](const auto& role) { return role.starts_with("data"); });
   return {};
 }
@@ -242,7 +247,7 @@ Result<ElasticsearchLaunch> parse_launch(std::string_view command,
     if (published != settings.end()) launch.host = published->second;
   }
   ESAAS_TRY(launch.http_port, number(settings, "http.port"));
-  ESAAS_CHECK(read_roles(settings, launch));
+  ESAAS_CHECK(read_roles(settings, words[1].ends_with("opensearch"), launch));
   ESAAS_CHECK(read_security(settings, environment, launch));
   ESAAS_CHECK(read_discovery(settings, launch));
   ESAAS_TRY(launch.heap_mib, is_old ? heap_of_environment(environment) : heap_of_options(command));

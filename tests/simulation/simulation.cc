@@ -103,6 +103,8 @@ loop::OptionsOnMesos controller_options() {
   }
   options.settings.haproxy.controller_certificate = "-----BEGIN CERTIFICATE-----\n-----END CERTIFICATE-----\n";
   options.settings.companions = companion_catalogue();
+  artifact.uri = "file:///cache/opensearch-2.19.4.tar.gz";
+  options.settings.catalogue.artifacts["opensearch 2.19.4"] = artifact;
   options.settings.kibana.artifacts["7.17.28"] = {
       .version = "7.17.28", .uri = "file:///cache/kibana.tar.gz", .elasticsearch = "7.17.28"};
   options.settings.keep_for = seconds{90};  // so that what is kept also expires

@@ -196,6 +196,11 @@ int show(const Session& session, const CampaignOptions& options) {
                                                   {"finished", "campaign.finished_at"}})
     text += field(*shown, column);
   for (const std::string& line : standing_lines(*shown)) text += line + "\n";
+  for (const json::value& one : array_at(*shown, {"conditions"})) {
+    const std::string command = text_at(one, {"command"});
+    text += "cluster " + text_at(one, {"cluster"}) + ", " + text_at(one, {"type"}) + ": " + text_at(one, {"message"}) +
+            "\n  Remedy: " + text_at(one, {"remedy"}) + (command.empty() ? "" : "\n    " + command) + "\n";
+  }
   (session.output == "csv" ? std::cerr : std::cout) << session.prose(text) << "\n";
   return print_steps(session, options);
 }

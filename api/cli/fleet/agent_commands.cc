@@ -9,6 +9,7 @@
 
 #include "api/cli/campaigns/campaign_wait.h"
 #include "api/cli/commands.h"
+#include "api/cli/preview_text.h"
 #include "api/cli/unit_text.h"
 #include "core/base/json_reading.h"
 #include "core/base/url.h"
@@ -119,15 +120,22 @@ Result<json::object> check_change(const Session& session, const AgentOptions& op
   return send_change(session, asked, "POST", target, {});
 }
 
+void print_preview(const Session& session, const json::object& preview) {
+  if (session.json) return;
+  for (const std::string& line : dry_run_lines(preview)) std::cout << session.prose(line);
+}
+
 int declare_lost(const Session& session, const AgentOptions& options) {
   const std::string target = path_of(options, "lost");
   if (options.confirm) {
     return change_agent(session, options, target,
                         "agent " + options.agent + " is lost: its nodes will be recreated on other agents");
   }
-  if (const auto taken = check_change(session, options, target); !taken) return print_error(taken.error());
+  const auto taken = check_change(session, options, target);
+  if (!taken) return print_error(taken.error());
   const int shown = print_agents(session, options.agent);
   if (shown != kSuccess) return shown;
+  print_preview(session, *taken);
   std::cerr << "Nothing was changed. With --yes these nodes are recreated on other agents with empty volumes. Data "
                "without a copy on another node is lost, unless the machine comes back: `esaas kept list` then has its "
                "volumes.\n";
@@ -142,6 +150,7 @@ int declare_node_lost(const Session& session, const AgentOptions& options) {
     const auto taken = check_change(session, options, target);
     if (!taken) return print_error(taken.error());
     if (session.json) session.print_data(*taken);
+    print_preview(session, *taken);
     std::cerr << "Nothing was changed. With --yes node " << name
               << " is recreated with an empty volume. Data without a copy on another node is lost.\n";
     return kSuccess;
@@ -215,7 +224,7 @@ void add_agent_commands(CLI::App& app, Session& session, Action& action) {
       [](const Session& of, const AgentOptions& options) {
         return change_agent(of, options, path_of(options, "return"), "agent " + options.agent + " is back in use");
       });
-  add(*agent, "lost", "Give up a machine that never comes back; without --yes, only list its nodes", session, action,
+  add(*agent, "lost", "Give up a machine that never comes back; without --yes, only show what is lost", session, action,
       &declare_lost);
 }
 

@@ -40,6 +40,13 @@ struct Outlook {
   bool needs_confirmation = false;
   Time now = {};
 
+  void take_fleet(loop::Picture picture) {
+    fleet = std::move(picture);
+    clusters.clear();
+    for (const auto& cluster : fleet.clusters) {
+      if (campaign.tenant().empty() || cluster->tenant() == campaign.tenant()) clusters.push_back(cluster.get());
+    }
+  }
   [[nodiscard]] const state::Cluster* find(const std::string& name) const {
     const auto found = std::ranges::lower_bound(clusters, name, {}, &state::Cluster::name);
     return found != clusters.end() && (*found)->name() == name ? *found : nullptr;
@@ -103,10 +110,6 @@ class Answerer {
                         {"takes_s", seconds_of(forecast.ends_at - outlook_.now)},
                         {"ends_at", to_rfc3339(forecast.ends_at)}};
     for (const char* outcome : {"changed", "skipped", "refused", "would_fail"}) answer[outcome] = counts_[outcome];
-    if (outlook_.campaign.plan().has_agents()) {
-      answer["monthly_cost"].emplace_array();
-      return answer;
-    }
     for (auto& member : outlook_.previews->sums()) answer[member.key()] = std::move(member.value());
     answer["impact"].as_object()["seconds"] = answer.at("takes_s");
     return answer;
@@ -144,10 +147,8 @@ class Answerer {
     item["hostname"] = target.hostname();
     if (!outlook_.campaign.plan().agents().by().empty()) item["group"] = target.group();
     std::size_t nodes = 0;
-    for (const state::Cluster* cluster : slot.clusters) {
-      nodes += static_cast<std::size_t>(std::ranges::count_if(
-          cluster->nodes(), [&](const state::Node& node) { return node.place().agent_id() == target.name(); }));
-    }
+    for (const state::Cluster* cluster : slot.clusters)
+      nodes += reconcile::nodes_on_agent(*cluster, target.name()).size();
     const bool lacks_window = outlook_.campaign.plan().agents().has_reboot_s() && !slot.reboots;
     item["why"] =
         nodes == 0 ? std::string("No node is placed on it.")
@@ -170,6 +171,7 @@ class Answerer {
       return "would_fail";
     }
     for (auto& member : row->shown) item[member.key()] = std::move(member.value());
+    if (item.contains("why")) return "changed";  // a drain that cannot end outlasts the reasons below
     if (!cluster.active_operation().empty()) {
       item["why"] = "Another operation is in progress.";
     } else if (cluster.phase() == state::CLUSTER_PHASE_RUNNING &&
@@ -210,6 +212,28 @@ std::vector<ManyPreviews::Row> rows_of(const Call& call, Outlook& outlook, int f
   return rows;
 }
 
+/// One for each cluster, with all of its agents. The forecast says which of them reboot.
+std::vector<ManyPreviews::Row> rows_of_agents(const Outlook& outlook) {
+  using Kind = reconcile::AgentWork::Kind;
+  const model::Campaign& campaign = outlook.campaign;
+  std::vector<const model::Target*> targets;
+  for (const model::Target& target : campaign.waiting()) targets.push_back(&target);
+  const auto slots = campaigns::forecast(campaign, targets, *outlook.fleet.head, outlook.clusters, outlook.now).slots;
+  std::map<const state::Cluster*, std::vector<reconcile::AgentWork>> work;
+  for (std::size_t i = 0; i < slots.size(); ++i) {
+    for (const state::Cluster* cluster : slots[i].clusters) {
+      work[cluster].push_back({slots[i].reboots ? Kind::kReboot : Kind::kService,
+                               reconcile::nodes_on_agent(*cluster, targets[i]->name()),
+                               std::chrono::seconds{campaign.plan().agents().reboot_s()}});
+    }
+  }
+  std::vector<ManyPreviews::Row> rows;
+  for (const auto& cluster : outlook.fleet.clusters) {
+    if (work.contains(cluster.get())) rows.push_back({.cluster = cluster, .agents = std::move(work[cluster.get()])});
+  }
+  return rows;
+}
+
 /// A request that lacks only its confirmation is shown as it would be with one.
 asio::awaitable<Result<void>> try_all(const Call& call, Outlook& outlook) {
   const int total = outlook.campaign.plan().has_agents() ? 0 : outlook.campaign.waiting_size();
@@ -246,15 +270,21 @@ asio::awaitable<Result<json::object>> preview_campaign(const Call& call, loop::S
     ESAAS_CO_TRY(const loop::Preview begun, co_await ask_for_preview(call, std::move(start)));
     for (const event::Event& event : begun.events) state::evolve_campaign(outlook->campaign, event);
   }
+  if (outlook->campaign.plan().has_agents()) {
+    using Rows = std::vector<ManyPreviews::Row>;
+    std::function<Result<Rows>()> gather = [outlook, &front = call.foundation.front] {
+      outlook->take_fleet(front.picture());
+      return rows_of_agents(*outlook);
+    };
+    ESAAS_CO_TRY(Rows rows,
+                 co_await call.foundation.reads.run<Rows>(call.exchange, std::move(gather), ReadKind::kScan));
+    ESAAS_CO_CHECK(co_await outlook->previews->add(call, std::move(rows)));
+  }
   ESAAS_CO_CHECK(co_await try_all(call, *outlook));
   std::vector<loop::Submission> nothing;  // its answer comes when all that the trials saw is durable
   ESAAS_CO_CHECK(co_await submit_all(call, std::move(nothing)));
-  outlook->fleet = call.foundation.front.picture();
-  std::function<Result<json::object>()> answer = [outlook] {
-    for (const auto& cluster : outlook->fleet.clusters) {
-      if (outlook->campaign.tenant().empty() || cluster->tenant() == outlook->campaign.tenant())
-        outlook->clusters.push_back(cluster.get());
-    }
+  std::function<Result<json::object>()> answer = [outlook, &front = call.foundation.front] {
+    outlook->take_fleet(front.picture());
     return Answerer(*outlook).answer();
   };
   co_return co_await call.foundation.reads.run<json::object>(call.exchange, std::move(answer), ReadKind::kScan);

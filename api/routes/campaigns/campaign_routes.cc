@@ -4,9 +4,12 @@
 
 #include <algorithm>
 #include <charconv>
+#include <ranges>
+#include <set>
 
 #include "api/routes/body.h"
 #include "api/routes/campaigns/campaign_preview.h"
+#include "api/routes/fleet/situation.h"
 #include "api/routes/handlers.h"
 #include "api/routes/operations/operation_body.h"
 #include "api/routes/page.h"
@@ -47,6 +50,25 @@ json::object present(model::Campaign campaign, const state::Fleet& head) {
         {"agent_id", one.agent_id()}, {"hostname", one.hostname()}, {"downtime", esaas::to_json(one.downtime())}});
   }
   return shown;
+}
+
+/// What stops work, or is wrong, in the clusters of the present wave. The worst come first.
+json::array conditions_of_wave(const reports::Situation& situation, const model::Campaign& campaign) {
+  constexpr int kConditionsShown = 100;
+  std::set<std::string_view> names;
+  for (const model::CampaignStep& step : campaign.steps()) {
+    if (!campaign.plan().has_agents()) names.insert(step.target().name());
+    for (const model::Vitals& vitals : step.before()) names.insert(vitals.cluster());
+  }
+  reports::ConditionList list;
+  for (const auto& cluster : situation.fleet.clusters) {
+    if (names.contains(cluster->name())) reports::add_cluster_conditions(situation, *cluster, list);
+  }
+  std::erase_if(list, [](const reports::Condition& one) { return !one.stops_work() && !one.needs_attention(); });
+  std::ranges::sort(list, reports::is_worse);
+  json::array items;
+  for (const reports::Condition& one : list | std::views::take(kConditionsShown)) items.push_back(api::present(one));
+  return items;
 }
 
 asio::awaitable<Result<model::Campaign>> read_campaign(const Call& call) {
@@ -276,7 +298,16 @@ Answer override_campaign(Call& call) { return control(call, command::CampaignVer
 Answer get_campaign(Call& call) {
   ESAAS_CO_CHECK(Query(call.target).done());
   ESAAS_CO_TRY(model::Campaign campaign, co_await read_campaign(call));
-  co_return http::json_response(present(std::move(campaign), *call.foundation.front.head()));
+  json::object shown = present(campaign, *call.foundation.front.head());
+  if (campaign.steps().empty()) co_return http::json_response(shown);
+  const auto situation = situation_of(call, campaign.tenant());
+  std::function<Result<json::array>()> read = [situation, open = std::move(campaign)] {
+    return conditions_of_wave(*situation, open);
+  };
+  // A busy read pool must not end the wait of a script.
+  auto conditions = co_await call.foundation.reads.run<json::array>(call.exchange, std::move(read));
+  if (conditions) shown["conditions"] = std::move(*conditions);
+  co_return http::json_response(shown);
 }
 
 Answer list_campaigns(Call& call) {

@@ -38,6 +38,10 @@ campaign:
     work: {type: string, description: 'What it does, in words'}
     requested_by_name: {type: string}
     waiting: {type: integer, description: Targets that an open campaign has yet to reach}
+    conditions:
+      type: array
+      description: 'The worst 100 that stop work or need attention in the clusters of the present wave. Absent in lists, between waves, and when the server is too busy'
+      items: {$ref: '#/components/schemas/condition'}
     agents:
       type: array
       description: That are being made safe to stop, or are down

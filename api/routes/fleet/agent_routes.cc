@@ -8,10 +8,13 @@
 #include "api/routes/body.h"
 #include "api/routes/fleet/secret_files.h"
 #include "api/routes/handlers.h"
+#include "api/routes/operations/many_previews.h"
 #include "api/routes/page.h"
 #include "api/routes/query.h"
 #include "api/routes/submit.h"
+#include "core/base/json_reading.h"
 #include "core/base/proto_json.h"
+#include "core/events/event.pb.h"
 #include "core/model/task_state.h"
 
 namespace esaas::api {
@@ -96,6 +99,46 @@ json::array present(const std::set<reports::Door>& doors) {
   return items;
 }
 
+/// The clusters that the events concern.
+std::vector<ManyPreviews::Row> rows_of(const loop::Picture& fleet, const std::vector<event::Event>& events) {
+  using Kind = reconcile::AgentWork::Kind;
+  const event::EvacuationBegan& began = events.front().evacuation_began();
+  const Kind kind = !events.front().has_evacuation_began() ? Kind::kLoss
+                    : began.has_downtime()                 ? Kind::kReboot
+                                                           : Kind::kEvacuation;
+  std::vector<ManyPreviews::Row> rows;
+  for (const auto& cluster : fleet.clusters) {
+    reconcile::AgentWork work{kind, {}, std::chrono::seconds{began.downtime().reboot_s()}};
+    if (kind != Kind::kLoss) work.nodes = reconcile::nodes_on_agent(*cluster, began.agent_id());
+    for (const event::Event& event : events) {
+      if (event.has_node_declared_lost() && event.cluster() == cluster->name())
+        work.nodes.push_back(event.node_declared_lost().node());
+    }
+    if (!work.nodes.empty()) rows.push_back({.cluster = cluster, .agents = {std::move(work)}});
+  }
+  return rows;
+}
+
+void add_consequences(const json::object& of_cluster, json::object& answer) {
+  for (const json::value& sentence : array_at(of_cluster, {"consequences"}))
+    answer.emplace("consequences", json::array()).first->value().as_array().push_back(sentence);
+}
+
+Answer answer_with_impact(Call& call, loop::Submission submission) {
+  const bool evacuates = std::holds_alternative<command::EvacuateAgent>(submission.command);
+  ESAAS_CO_TRY(const loop::Preview checked, co_await ask_for_preview(call, std::move(submission)));
+  json::object answer = to_json(checked);
+  if (evacuates)
+    ESAAS_CO_CHECK(co_await add_evacuation(call, checked.events.front().evacuation_began().agent_id(), answer));
+  const auto rows = rows_of(call.foundation.front.picture(), checked.events);
+  const auto previews = std::make_shared<ManyPreviews>(call);
+  ESAAS_CO_CHECK(co_await previews->add(call, rows));
+  co_await previews->ask_clusters(call);
+  answer["impact"] = previews->sums().at("impact");
+  for (const ManyPreviews::Row& row : rows) add_consequences(previews->find(row.cluster->name())->shown, answer);
+  co_return http::json_response(answer);
+}
+
 /// Reads the reason, which is all that the body may say, and hands the command over.
 template <typename Command>
 Answer say(Call& call, Command command) {
@@ -104,6 +147,8 @@ Answer say(Call& call, Command command) {
   ESAAS_CO_TRY(command.reason, take_reason(call.request(), object));
   ESAAS_CO_CHECK(refuse_rest(object, "reason"));
   auto submission = make_submission(call, std::move(command), options);
+  if (options.dry_run && !std::is_same_v<Command, command::ReturnAgent>)
+    co_return co_await answer_with_impact(call, std::move(submission));
   if (options.dry_run) co_return co_await answer_preview(call, std::move(submission));
   ESAAS_CO_TRY(const auto accepted, co_await submit(call, std::move(submission)));
   co_return http::json_response(json::object{{"seq", accepted.seq}}, 202);
@@ -185,8 +230,10 @@ Answer reboot_agent(Call& call) {
     body.erase("manual_return");
   }
   ESAAS_CO_CHECK(refuse_rest(body, "deadline_s, manual_return (true or false), reason"));
-  json::object nothing;
-  co_return co_await answer_change(call, std::move(command), options, std::move(nothing));
+  auto submission = make_submission(call, std::move(command), options);
+  if (options.dry_run) co_return co_await answer_with_impact(call, std::move(submission));
+  ESAAS_CO_TRY(const auto accepted, co_await submit(call, std::move(submission)));
+  co_return answer_accepted({}, accepted);
 }
 
 Answer return_agent(Call& call) {

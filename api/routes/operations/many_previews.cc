@@ -18,6 +18,9 @@ ManyPreviews::ManyPreviews(const Call& call)
       fits_until_(steady_clock::now() + call.foundation.limits.answer_timeout) {}
 
 reconcile::Questions ManyPreviews::questions_for(const Row& row) const {
+  reconcile::Questions sizes;
+  sizes.stores = true;
+  if (!row.agents.empty()) return sizes;
   const auto tenant = front_.tenant(row.cluster->tenant());
   return reconcile::questions_for(*row.cluster, *row.requests, tenant.get()).value_or(reconcile::Questions());
 }
@@ -28,15 +31,16 @@ Result<ManyPreviews::Row> ManyPreviews::judged(Row row) {
   const auto tenant = front_.tenant(row.cluster->tenant());
   // The search for what would fit instead takes long with thousands of agents.
   const Room room = room_ && steady_clock::now() < fits_until_ ? *room_ : Room{nullptr, "there are too many clusters"};
-  reconcile::Preview preview =
-      reconcile::as_one(reconcile::preview_each(*row.requests, {.cluster = row.cluster.get(),
-                                                                .is_queued = !row.cluster->active_operation().empty(),
-                                                                .tenant = tenant.get(),
-                                                                .seen = row.seen.get(),
-                                                                .why_unseen = "the cluster has not answered",
-                                                                .room = room.offers.get(),
-                                                                .why_no_room = room.why_none,
-                                                                .now = now_}));
+  const reconcile::Circumstances given{.cluster = row.cluster.get(),
+                                       .is_queued = !row.cluster->active_operation().empty(),
+                                       .tenant = tenant.get(),
+                                       .seen = row.seen.get(),
+                                       .why_unseen = "the cluster has not answered",
+                                       .room = room.offers.get(),
+                                       .why_no_room = room.why_none,
+                                       .now = now_};
+  reconcile::Preview preview = row.agents.empty() ? reconcile::as_one(reconcile::preview_each(*row.requests, given))
+                                                  : reconcile::preview_of_agents(row.agents, given);
   row.seen.reset();
   row.shown = reconcile::json_of(preview);
   row.shown.erase("data");
@@ -53,7 +57,9 @@ Result<ManyPreviews::Row> ManyPreviews::judged(Row row) {
 }
 
 asio::awaitable<Result<void>> ManyPreviews::add(const Call& call, std::vector<Row> rows) {
-  const auto needs_room = [](const Row& row) { return std::ranges::any_of(*row.requests, reconcile::may_need_room); };
+  const auto needs_room = [](const Row& row) {
+    return row.agents.empty() && std::ranges::any_of(*row.requests, reconcile::may_need_room);
+  };
   if (!room_ && std::ranges::any_of(rows, needs_room)) room_ = co_await look_at_room(call, call.caller.tenant);
   std::function<Result<void>()> judge = [self = shared_from_this(), all = std::move(rows)]() -> Result<void> {
     for (const Row& given : all) {
@@ -75,7 +81,7 @@ asio::awaitable<void> ManyPreviews::ask_in_turn(Call call, steady_clock::time_po
     std::string name = row.cluster->name();
     auto seen = co_await look_at(call, std::move(name), std::move(questions));
     if (!seen) continue;
-    Row asked{row.cluster, row.requests, std::make_shared<reconcile::Observation>(std::move(*seen))};
+    Row asked{row.cluster, row.requests, std::make_shared<reconcile::Observation>(std::move(*seen)), row.agents};
     std::function<Result<Row>()> judge = [self = shared_from_this(), asked] { return self->judged(asked); };
     auto better = co_await call.foundation.reads.run<Row>(call.exchange, std::move(judge), ReadKind::kScan);
     if (better) row = std::move(*better);

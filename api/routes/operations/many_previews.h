@@ -9,7 +9,7 @@
 
 #include "api/routes/billing/quote_text.h"
 #include "api/routes/operations/fit_preview.h"
-#include "reconcilers/fleet/preview/preview.h"
+#include "reconcilers/fleet/preview/agent_work.h"
 
 namespace esaas::api {
 
@@ -19,8 +19,9 @@ class ManyPreviews : public std::enable_shared_from_this<ManyPreviews> {
 
   struct Row {
     std::shared_ptr<const state::Cluster> cluster;
-    std::shared_ptr<const Requests> requests;
+    std::shared_ptr<const Requests> requests = {};
     std::shared_ptr<const reconcile::Observation> seen = {};  ///< dropped once it is judged
+    std::vector<reconcile::AgentWork> agents = {};            ///< instead of requests
     // What it comes to.
     boost::json::object shown = {};
     reconcile::Impact impact = {};

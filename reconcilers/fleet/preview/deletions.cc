@@ -22,10 +22,12 @@ void add_deletions(const state::Cluster& cluster, const model::Request& request,
   if (const model::Kept* kept = state::find_kept(cluster, request.purge_kept().name()))
     impact.delete_for_good(kept->has_volume() ? "volume" : "index", kept->name());
   if (request.switch_over().force()) impact.delete_for_good("writes", cluster.following().source());
-  // A follower that follows again loses what its source has deleted, and one that is detached lacks the last writes.
+  // A follower that follows again loses what its source has deleted.
   const bool follows_again =
       request.has_undelete() && !request.undelete().detach() && state::following_to_resume(cluster) != nullptr;
-  if (follows_again || request.release().detach()) impact.doubt_deletions();
+  if (follows_again) impact.doubt_deletions();
+  // The source keeps all its writes, but a cluster with indices cannot begin to follow.
+  if (request.release().detach()) impact.reversible = false;
   if (!request.has_content()) return;
   // The log has their bodies, so an undo brings them back.
   for (const model::ContentItem& item : cluster.spec().content().items()) {

@@ -6,9 +6,11 @@
 #include "core/base/proto_json.h"
 #include "core/base/text.h"
 #include "core/definition/definition.h"
+#include "core/definition/outcome.h"
 #include "core/model/request.h"
 #include "core/state/node_files.h"
 #include "core/state/security.h"
+#include "reconcilers/fleet/preview/agent_work.h"
 #include "reconcilers/fleet/preview/preview_json.h"
 #include "store/billing/quote.h"
 #include "store/views/operation_view.h"
@@ -79,6 +81,14 @@ class Stage {
         create("b");
       } else if (line == "give up a volume") {
         give_up_a_volume();
+      } else if (line == "write late") {
+        write_late();
+      } else if (line.starts_with("evacuate ") || line.starts_with("reboot ")) {
+        vacate(line.substr(line.find(' ') + 1), line.starts_with("reboot "));
+      } else if (line.starts_with("lose ")) {
+        lose(line.substr(line.find(' ') + 1));
+      } else if (line.starts_with("behind ")) {
+        compare("a", requests_in(line), true);
       } else if (line.starts_with("given ")) {
         simulation_.workload().ask("a", requests_in(line).front());
         simulation_.until([&] { return is_at_rest("a"); }, 10h);
@@ -151,6 +161,82 @@ class Stage {
     ASSERT_TRUE(simulation_.until([&] { return !cluster().kept().items().empty() && is_at_rest("a"); }, 5min));
   }
 
+  void write_late() {
+    ElectedCluster& led = *simulation_.elasticsearch().led_cluster("a");
+    StoredIndex& books = engine_.contents.of(led).indices.at("books");
+    ASSERT_EQ(engine_.contents.write(led, books, "late", copy::Json(copy::Object{{"serial", 1}})), 200);
+  }
+
+  reconcile::Impact preview_of_agent(const reconcile::AgentWork& work) {
+    reconcile::Questions questions;
+    questions.stores = true;
+    const auto seen = engine_.look("a", questions);
+    return reconcile::preview_of_agents({&work, 1}, {.cluster = &cluster(), .seen = seen ? &*seen : nullptr}).impact;
+  }
+
+  /// Nothing happens in a shape without this node.
+  void vacate(const std::string& name, bool reboots) {
+    using Kind = reconcile::AgentWork::Kind;
+    const state::Node* node = state::find_node(cluster(), name);
+    if (node == nullptr) return;
+    const std::string agent = node->place().agent_id();
+    const reconcile::Impact told = preview_of_agent(
+        {reboots ? Kind::kReboot : Kind::kEvacuation, reconcile::nodes_on_agent(cluster(), agent), 10min});
+    SCOPED_TRACE(serialize(reconcile::json_of(told)));
+    Witness witness(simulation_, engine_, "a");
+    const Time began = simulation_.clock().now();
+    const auto watch_until = [&](const auto& has_come) {
+      do {
+        witness.watch();
+      } while (!(has_come() && is_at_rest("a")) && is_sound() && simulation_.clock().now() < began + 30min);
+      return has_come();
+    };
+    simulation_.workload().ask(reboots ? command::Command(command::RebootAgent{agent, "", 600, true})
+                                       : command::Command(command::EvacuateAgent{agent, ""}));
+    is_broken_ = true;
+    ASSERT_TRUE(watch_until([&] {
+      const state::Evacuation* down = state::find_downtime(simulation_.state().head, agent);
+      if (reboots) return down != nullptr && down->downtime().stage() == model::AGENT_STAGE_READY;
+      return std::ranges::none_of(cluster().nodes(), [&](const auto& one) { return one.place().agent_id() == agent; });
+    })) << holds_of(cluster());
+    simulation_.workload().ask(command::ReturnAgent{agent, ""});
+    ASSERT_TRUE(watch_until([&] { return lack_of(cluster()).empty(); })) << holds_of(cluster());
+    for (int tick = 0; tick < 150; ++tick) witness.watch();
+    ASSERT_THAT(simulation_.journal().violations(), testing::IsEmpty());
+    is_broken_ = false;
+    reconcile::Impact happened = witness.impact();
+    happened.takes = simulation_.clock().now() - began;
+    expect_as_told(told, happened);
+  }
+
+  /// What is lost is read from the engine's routing before the machine fails.
+  void lose(const std::string& name) {
+    const model::Place place = state::find_node(cluster(), name)->place();
+    const auto nodes = reconcile::nodes_on_agent(cluster(), place.agent_id());
+    const ElectedCluster& led = *simulation_.elasticsearch().led_cluster("a");
+    const auto is_elsewhere = [&](const RoutedCopy& copy) {
+      return copy.active() && std::ranges::count(nodes, led.members().at(copy.node).name) == 0;
+    };
+    std::set<reconcile::Deletion> lost;
+    bool is_any_left = false;
+    for (const auto& [key, copies] : led.routing()) {
+      const bool is_left = std::ranges::any_of(copies, is_elsewhere);
+      is_any_left |= is_left;
+      if (!is_left) lost.insert({"shards", key.index});
+    }
+    if (!is_any_left) lost = {{"cluster", "a"}};
+    const std::string agent = search::agent_of(simulation_, place);
+    simulation_.mesos().stop_agent(agent);
+    simulation_.mesos().lose_agent(agent);
+    simulation_.pass(2min);
+    const reconcile::Impact told = preview_of_agent({reconcile::AgentWork::Kind::kLoss, nodes});
+    if (simulation_.elasticsearch().led_cluster("a") != nullptr) {
+      EXPECT_FALSE(told.unknown.contains("data_deleted")) << "the engine has answered";
+    }
+    EXPECT_TRUE(std::ranges::equal(told.deleted, lost)) << serialize(reconcile::json_of(told));
+    EXPECT_TRUE(lost.empty() || !told.reversible);
+  }
+
   bool is_at_rest(const std::string& name) {
     const ElectedCluster* led = simulation_.elasticsearch().led_cluster(name);
     const model::Health health = led == nullptr ? model::Health() : led->health();
@@ -174,6 +260,9 @@ class Stage {
       request = trials.front()->events.front().operation_requested().request();
     }
     const state::Cluster* before = fleet.find_cluster(name);
+    const bool is_queued = before != nullptr && !before->active_operation().empty();
+    const state::Cluster to_be = is_queued ? definition::cluster_to_be(fleet, *before) : state::Cluster();
+    if (is_queued) before = &to_be;
     const auto questions = before == nullptr ? std::nullopt : reconcile::questions_for(*before, requests, nullptr);
     const auto seen = questions ? engine_.look(name, *questions) : std::nullopt;
     std::vector<std::shared_ptr<const state::Cluster>> clusters;
@@ -181,24 +270,34 @@ class Stage {
     const auto stock = controller.platform().status().ledger.stock;
     if (stock == nullptr) return fail(ErrorCode::kUnavailable, "the agents are not listed");
     const reconcile::OfferSet room(reconcile::free_room(*stock, fleet.head, clusters, "team"));
-    return reconcile::as_one(reconcile::preview_each(
-        requests,
-        {.cluster = before, .seen = seen ? &*seen : nullptr, .why_unseen = "it is silent", .room = &room, .now = now}));
+    return reconcile::as_one(reconcile::preview_each(requests, {.cluster = before,
+                                                                .is_queued = is_queued,
+                                                                .seen = seen ? &*seen : nullptr,
+                                                                .why_unseen = "it is silent",
+                                                                .room = &room,
+                                                                .now = now}));
   }
 
-  void compare(const std::string& name, const Requests& requests) {
+  /// With `queues` the second request is previewed while the first runs, and the sum of both has to come true.
+  void compare(const std::string& name, const Requests& requests, bool queues = false) {
     is_broken_ = true;
-    const auto told = preview(name, requests);
+    auto told = preview(name, queues ? Requests{requests.front()} : requests);
     ASSERT_TRUE(told) << told.error().detail;
-    SCOPED_TRACE(serialize(reconcile::json_of(told->impact)));
     if (!requests.front().has_create()) definition_before_ = definition();
     Witness& witness = witness_.emplace(simulation_, engine_, name);
     const Time began = simulation_.clock().now();
     std::string key;
     for (const model::Request& request : requests) {
+      if (queues && !key.empty()) {
+        const auto later = preview(name, {request});
+        ASSERT_TRUE(later) << later.error().detail;
+        told = reconcile::as_one({*told, *later});
+      }
       key = simulation_.workload().ask(name, request);
       while (simulation_.workload().unanswered() > 0 && is_sound()) witness.watch();
     }
+    ASSERT_TRUE(!queues || cluster().queued_operations_size() == 1) << "it does not wait";
+    SCOPED_TRACE(serialize(reconcile::json_of(told->impact)));
     while (!is_at_rest(name) && is_sound() && simulation_.clock().now() < began + 20min + 3 * told->impact.takes)
       witness.watch();
     const Duration took = simulation_.clock().now() - began;

@@ -34,11 +34,12 @@ inline std::vector<Shape> all_shapes() {
 
 /// A line is a request for the cluster "a" without its outer braces, with ' for ", or a word of Stage::play. Every
 /// request is compared with its preview, unless "given " precedes it. "b " sends it to that cluster, and " & " joins
-/// requests that are previewed and submitted together.
+/// requests that are previewed and submitted together. "behind " submits its first request and does not wait; the
+/// second is previewed and compared. "evacuate", "reboot" and "lose" are followed by a node, whose agent they mean.
 struct Script {
   std::string name;
   std::vector<std::string> lines;
-  std::vector<std::string> versions = {"2.3.3", "7.17.28"};
+  std::vector<std::string> versions = {"2.3.3", "7.17.28", "opensearch 2.19.4"};
 };
 
 inline std::vector<Script> scripts_of_nodes() {
@@ -68,6 +69,14 @@ inline std::vector<Script> scripts_of_nodes() {
         "'resize':{'group':'node','placement':{'constraints':[{'attribute':'rack','operator':'like','value':'r1'}]}}"}},
       {"configure", {configure + ",'rehearsal':'only'", configure, "undo"}},
       {"sequence", {"'scale':{'group':'node','count':4} & " + configure + " & 'restart':{}"}},
+      {"queued",
+       {"behind 'scale':{'group':'node','count':4} & 'restart':{}", "behind 'restart':{} & " + configure,
+        "behind 'restart':{} & 'scale':{'group':'node','count':3}",
+        "behind 'restart':{} & 'resize':{'group':'node','resources':{'mem_mib':1024}}"},
+       {"2.3.3", "7.17.28"}},
+      {"evacuate", {"evacuate node-0", "evacuate proxy-0", "evacuate master-0"}, {"2.3.3", "7.17.28"}},
+      {"reboot", {"reboot node-0", "reboot proxy-0", "reboot master-0"}, {"2.3.3", "7.17.28"}},
+      {"lose", {"on mesos", "lose node-0"}, {"2.3.3", "7.17.28"}},
       {"rolling_upgrade",
        {"'upgrade':{'version':'7.17.28','repository':'none'}", "'upgrade':{'version':'7.17.28'}", "undo"},
        {"6.8.23"}},
@@ -110,6 +119,13 @@ inline std::vector<Script> scripts_of_access() {
       {"copy",
        {"create b", "b 'copy':{'source':'a','standby':true}", "b 'limit_copy':{'rate_max_mib':5}", "b 'switch_over':{}",
         "'release':{'confirm':'a'}", "undo"}},
+      {"forced_switch",
+       {"create b", "b 'copy':{'source':'a','standby':true}", "write late",
+        "b 'switch_over':{'force':true,'confirm':'b'}"},
+       {"7.17.28"}},
+      {"detach",
+       {"create b", "b 'copy':{'source':'a','standby':true}", "b 'release':{'detach':true,'confirm':'b'}", "undo"},
+       {"7.17.28"}},
   };
 }
 

@@ -109,6 +109,14 @@ Witness::Inventory Witness::inventory() const {
   return all;
 }
 
+std::size_t Witness::documents_in(const std::string& cluster) const {
+  const StoredIndex* books = engine_.contents.find(cluster, "books");
+  if (books == nullptr) return 0;
+  std::size_t count = 0;
+  for (const StoredShard& shard : books->shards) count += shard.documents.size();
+  return count;
+}
+
 std::set<std::string> Witness::addresses() const {
   std::set<std::string> all;
   for (const state::Node& node : logged().nodes()) {
@@ -148,6 +156,9 @@ reconcile::Impact Witness::impact() const {
     impact.deleted.push_back(one.first);
     if (one.first.kind == "cluster") break;  // it stands for all that it held
   }
+  // It has taken over from its source.
+  if (logged().has_followers() && first_serving_ != name_ && documents_in(name_) < documents_)
+    impact.deleted.push_back({"writes", first_serving_});
   impact.address_changed = !std::ranges::includes(addresses(), addresses_);
   impact.access_widened = !std::ranges::includes(ways_in_, ways_in());
   return impact;

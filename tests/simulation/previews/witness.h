@@ -27,11 +27,14 @@ class Witness {
   [[nodiscard]] Inventory inventory() const;
   [[nodiscard]] std::set<std::string> addresses() const;
   [[nodiscard]] std::set<std::string> ways_in() const;
+  [[nodiscard]] std::size_t documents_in(const std::string& cluster) const;
   void note_starts_and_copies();
 
   Simulation& simulation_;
   Furnishings& engine_;
   const std::string name_;
+  const std::string first_serving_ = serving();
+  const std::size_t documents_ = documents_in(first_serving_);
   const bool had_proxies_ = has_proxy_up();
   const Inventory inventory_ = inventory();
   const std::set<std::string> addresses_ = addresses();
