@@ -227,6 +227,7 @@ std::string good_body(const Route& route) {
       {"/override", R"({"rule":"one_node_at_a_time","why":"x"})"},
       {"/security", R"({"enabled":true})"},
       {"/copy", R"({"source":"next"})"},
+      {"/repositories/{repository}", "{}"},
       {"/copy/limit", R"({"rate_max_mib":5})"},
       {"/move", R"({"platform":"kube"})"},
       {"/protection", R"({"enabled":true})"},

@@ -329,6 +329,23 @@ TEST_F(CliPatches, EachOptionOfKibanaChangesOnlyItsOwnField) {
   }
 }
 
+TEST_F(CliPatches, EachOptionOfARepositoryChangesOnlyItsOwnField) {
+  const std::string set = "cluster repository set search nightly ";
+  ASSERT_EQ(type(set + "bucket/a --type s3 --client cold --read-only").code, kSuccess);
+  EXPECT_EQ(type(set + "--client warm").err, "client from cold to warm\n");
+  EXPECT_EQ(type(set + "bucket/b").err, "location from bucket/a to bucket/b\n");
+  EXPECT_EQ(type(set + "--read-only=false").err, "read_only from true to false\n");
+}
+
+TEST_F(CliPatches, CreateTakesItsDefaultsFromTheServer) {
+  ASSERT_EQ(type("cluster create plain --tenant shop").code, kSuccess);
+  const json::object defaults = object_at(get("/v1/catalogue"), {"defaults"});
+  const json::object spec = object_at(get("/v1/clusters/plain/definition"), {"spec"});
+  EXPECT_EQ(spec.at("version"), defaults.at("version"));
+  EXPECT_EQ(json_at(spec, {"node_groups", "data", "count"}), defaults.at("nodes"));
+  EXPECT_EQ(type("tenant retention shop 2d").err, "keep_s from 0s to 2d\n");
+}
+
 TEST_F(CliPatches, ASinkDropsWhatItsNewFormCannotHave) {
   EXPECT_THAT(type("sink set hook --remove bearer").err, HasSubstr("signed from false to true"));
   EXPECT_THAT(type("sink set hook --remove bearer").err, HasSubstr("--remove bearer has no effect"));

@@ -2,6 +2,8 @@
 
 #include <gtest/gtest.h>
 
+#include <span>
+
 #include "core/base/json_reading.h"
 #include "tests/api/test_api.h"
 
@@ -30,6 +32,7 @@ constexpr Replaceable kReplaceable[] = {
     {"/v1/seller", R"({"reason":"renamed","name":"Platform"})", R"({"reason":"renamed","name":"Search platform"})"},
     {"/v1/clusters/books/windows", kNight, kNoon},
     {"/v1/clusters/books/silences/HeapHigh", kForAnHour, kForADay},
+    {"/v1/clusters/books/repositories/nightly", R"({"location":"/srv/a"})", R"({"location":"/srv/b"})"},
     {"/v1/silences/DiskLow", kForAnHour, kForADay},
     {"/v1/sinks/audit", R"({"webhook":{"url":"http://127.0.0.1:1/a"}})",
      R"({"webhook":{"url":"http://127.0.0.1:1/b"}})"},
@@ -39,7 +42,10 @@ constexpr Replaceable kReplaceable[] = {
 
 class ResourceEtags : public testing::Test {
  protected:
-  ResourceEtags() { api_.create_cluster("books"); }
+  ResourceEtags() {
+    api_.create_cluster("books");
+    api_.front.observation.emplace().repositories = {"nightly"};
+  }
   std::string etag(const std::string& path) { return client_->request("GET", path).headers["etag"]; }
 
   TestApi api_;
@@ -59,6 +65,37 @@ TEST_F(ResourceEtags, OfTwoWritersWithOneTagTheSecondLoses) {
     EXPECT_EQ(client_->request("PUT", path, first, read).status, 412U);
     EXPECT_EQ(etag(path), newer);
   }
+}
+
+TEST_F(ResourceEtags, AreHonouredByAPatch) {
+  for (const auto& [path, first, second] : std::span(kReplaceable).first(2)) {
+    const TestClient::Headers read{{"If-Match", etag(path)}};
+    EXPECT_EQ(client_->request("PATCH", path, first, read).status, 202U) << path;
+    EXPECT_EQ(client_->request("PATCH", path, second, read).status, 412U) << path;
+  }
+}
+
+TEST_F(ResourceEtags, TheServerSaysWhatOneChangeChanges) {
+  const auto told = [&](const char* method, const std::string& path, const char* body) {
+    const auto what = [&](const char* query) {
+      const auto answer = client_->request(method, path + query, body, {{"Idempotency-Key", body}}).json();
+      return text_at(item_at(json_at(answer, {"steps"}), 0), {"what"});
+    };
+    const std::string previewed = what("?dry_run=true");
+    EXPECT_EQ(what(""), previewed) << path;
+    EXPECT_EQ(what(""), "") << path << " is replayed";
+    return previewed;
+  };
+  EXPECT_EQ(told("PATCH", "/v1/clusters/books/labels", R"({"labels":[{"key":"a","value":"b"}]})"),
+            "labels.a from none to b");
+  EXPECT_EQ(told("PUT", "/v1/clusters/books/content", R"({"items":[{"kind":"template","name":"t","body":{}}]})"),
+            "template/t is added");
+  EXPECT_EQ(told("POST", "/v1/clusters/books/upgrade", R"({"version":"2.4.6"})"), "version from 2.3.3 to 2.4.6");
+  EXPECT_EQ(told("PUT", "/v1/tenants/shop/retention", R"({"keep_s":3600})"), "keep_s from 0s to 1h");
+  EXPECT_EQ(told("PATCH", "/v1/tenants/shop/quota", R"({"limit":{"mem_mib":900000}})"),
+            "limit.mem_mib from none to 900000");
+  EXPECT_EQ(told("PATCH", "/v1/tenants/shop/policies", R"({"policies":{"snapshots":{"repository":"r"}}})"),
+            "snapshots.repository from none to r; snapshots.every_s from none to 1d; snapshots.keep from none to 7");
 }
 
 TEST_F(ResourceEtags, AreHonouredForATenantThatExists) {

@@ -87,7 +87,9 @@ TEST_F(SecurityRoutesTest, OnlyAFollowerIsSwitchedToOrReleased) {
   event.mutable_following_changed()->mutable_after()->set_stage(model::COPY_STAGE_FOLLOWING);
   given(event);
   EXPECT_EQ(send("PUT", "/copy/limit", "{}").json().at("field"), "rate_max_mib");
-  EXPECT_EQ(send("PUT", "/copy/limit", R"({"rate_max_mib":20})").status, 202U);
+  const auto limited = send("PUT", "/copy/limit", R"({"rate_max_mib":20})");
+  EXPECT_EQ(limited.status, 202U);
+  EXPECT_EQ(limited.json().at("steps").at(0).at("what"), "rate_max_mib from 0 to 20");
   EXPECT_EQ(send("POST", "/switch", R"({"queries":[{"path":"/books/_search","body":"{}"}]})").status, 202U);
   EXPECT_EQ(send("POST", "/release", "{}").json().at("field"), "confirm");
   EXPECT_EQ(send("POST", "/release", R"({"confirm":"search"})").status, 202U);

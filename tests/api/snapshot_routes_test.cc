@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 #include <boost/json/array.hpp>
 
+#include "core/base/json_reading.h"
 #include "tests/api/test_api.h"
 
 namespace esaas::api {
@@ -161,6 +162,41 @@ TEST_F(SnapshotRoutes, ARepositoryIsRegisteredWithoutALocationAndReadOnlyWhenTha
   const auto operation = api_.front.operation(std::string(reads.json().at("operation_id").as_string()));
   ASSERT_NE(operation, nullptr);
   EXPECT_TRUE(operation->request().register_repository().read_only());
+}
+
+TEST_F(SnapshotRoutes, APatchOfARepositoryKeepsWhatWasAskedFor) {
+  const std::string path = "/v1/clusters/search/repositories/backup";
+  model::Repository listed;
+  listed.set_name("backup");
+  listed.set_type("s3");
+  listed.set_location("bucket/a");
+  listed.set_client("cold");
+  listed.set_read_only(true);
+  event::Event found;
+  found.set_cluster("search");
+  *found.mutable_repositories_found()->add_repositories() = listed;
+  api_.front.append(std::move(found));
+  api_.front.observation->repository_infos = {listed};
+  EXPECT_EQ(client_->request("GET", path).json().at("client"), "cold");
+  EXPECT_EQ(client_->request("GET", path + "s").problem_rule(), "known_repository");
+  const auto told = [&](const char* method, const char* body) {
+    const auto answer = client_->request(method, path + "?dry_run=true", body);
+    EXPECT_EQ(answer.status, 200U) << answer.body;
+    return text_at(item_at(json_at(answer.json(), {"steps"}), 0), {"what"});
+  };
+  EXPECT_EQ(told("PATCH", R"({"client":"warm"})"), "client from cold to warm");
+  EXPECT_EQ(told("PATCH", R"({"location":"/srv"})"),
+            "location from bucket/a to /srv; type from s3 to none; client from cold to none");
+  EXPECT_EQ(told("PUT", R"({"type":"s3","location":"bucket/a"})"),
+            "read_only from true to false; client from cold to none");
+  for (const bool was_asked : {true, false}) {
+    const auto answer = client_->request("PATCH", path, was_asked ? R"({"read_only":true})" : R"({"read_only":false})");
+    const std::string id = text_at(answer.json(), {"operation_id"});
+    ask("register_repository", "backup", id, true);
+    api_.finish("search", id, model::OPERATION_STATUS_SUCCEEDED);
+    EXPECT_EQ(told("PATCH", R"({"read_only":true})"), was_asked ? "" : "read_only from false to true")
+        << "it is read-only for another writer's sake unless that was asked for";
+  }
 }
 
 TEST_F(SnapshotRoutes, ASnapshotSaysWhichOfItsIndicesTheClusterHas) {

@@ -14,7 +14,6 @@
 #include "api/cli/unit_text.h"
 #include "core/base/json_reading.h"
 #include "core/base/url.h"
-#include "core/definition/changes.h"
 
 namespace esaas::api::cli {
 namespace {
@@ -230,14 +229,8 @@ int protect_cluster(const Session& session, Patch& patch) {
 /// Their own route merges too. Unlike the definition it takes a deleted cluster, and always gives an operation.
 Result<int> label_cluster(const Session& session, Patch& patch) {
   ESAAS_TRY(json::object labels, by_key(settings_of(patch.take_texts("labels"))));
-  ESAAS_TRY(const json::object now, session.get(cluster_path(patch.cluster, "/definition")));
-  json::object before;
   json::array list;
-  for (const auto& [key, value] : labels) {
-    before[key] = json_at(now, {"labels", key});
-    list.push_back(json::object{{"key", key}, {"value", text_at(value)}});
-  }
-  patch.change.told = definition::changes_between({{"labels", before}}, {{"labels", labels}});
+  for (const auto& [key, value] : labels) list.push_back(json::object{{"key", key}, {"value", text_at(value)}});
   return run_change(session, patch.change, "PATCH", cluster_path(patch.cluster, "/labels"),
                     {{"labels", std::move(list)}});
 }

@@ -8,7 +8,6 @@
 #include "api/cli/commands.h"
 #include "api/cli/data_file.h"
 #include "core/base/json_reading.h"
-#include "core/definition/changes.h"
 #include "core/definition/merging.h"
 
 namespace esaas::api::cli {
@@ -86,13 +85,9 @@ void add_lifecycle(CLI::App& cluster, Session& session, Action& action) {
 Result<int> apply_content(const Session& session, Patch& options) {
   const std::string target = cluster_path(options.cluster, "/content");
   const std::string file = text_at(options.take("file"));
-  ESAAS_TRY(json::object body, file.empty() ? session.get(target) : read_body(file, options.change));
+  ESAAS_TRY(json::object body,
+            file.empty() ? read_for_change(session, target, options.change) : read_body(file, options.change));
   ESAAS_CHECK(read_content_items(body.if_contains("items"), file));
-  ESAAS_TRY(const json::object now, session.get(cluster_path(options.cluster, "/definition")));
-  json::object wanted;
-  for (const json::value& item : array_at(body, {"items"}))
-    wanted[text_at(item, {"kind"}) + "/" + text_at(item, {"name"})] = json_at(item, {"body"});
-  options.change.told = definition::content_changes(object_at(now, {"content"}), wanted);
   return run_change(session, options.change, "PUT", target, body);
 }
 

@@ -6,8 +6,6 @@
 #include "api/cli/commands.h"
 #include "api/cli/data_file.h"
 #include "api/cli/unit_text.h"
-#include "core/base/json_reading.h"
-#include "core/definition/changes.h"
 
 namespace esaas::api::cli {
 namespace {
@@ -46,12 +44,8 @@ int copy_cluster(const Session& session, const CopyOptions& options) {
 }
 
 int limit_copy(const Session& session, const CopyOptions& options) {
-  const auto now = session.get(cluster_path(options.cluster));
-  if (!now) return print_error(now.error());
-  const json::object limit{{"rate_max_mib", options.rate_max_mib.value_or(0)}};
-  ChangeOptions change = options.change;
-  change.told = definition::changes_between({{"rate_max_mib", number_at(*now, {"following", "rate_max_mib"})}}, limit);
-  return run_change(session, change, "PUT", cluster_path(options.cluster, "/copy/limit"), limit);
+  return run_change(session, options.change, "PUT", cluster_path(options.cluster, "/copy/limit"),
+                    {{"rate_max_mib", options.rate_max_mib.value_or(0)}});
 }
 
 int switch_cluster(const Session& session, const CopyOptions& options) {

@@ -1,33 +1,16 @@
 // esaas cluster create
 
 #include <iostream>
-#include <map>
 
 #include "api/cli/clusters/patch.h"
 #include "api/cli/clusters/settings_text.h"
 #include "core/definition/merging.h"
-#include "core/model/engine.h"
 #include "core/model/node_memory.h"
 
 namespace esaas::api::cli {
 namespace {
 
 namespace json = boost::json;
-
-/// Scripts from before there were other engines name none and mean 2.3.3.
-std::string default_version(const Session& session) {
-  constexpr std::string_view kFirstEngine = "2.3.3";
-  const auto catalogue = session.get("/v1/catalogue");
-  std::map<std::string, std::string> newest;  // by product
-  for (const json::value& item : catalogue ? catalogue->at("items").as_array() : json::array()) {
-    const std::string product = cell(item.as_object(), "product");
-    std::string version = cell(item.as_object(), "version");
-    if (product == "kibana") continue;
-    if (version == kFirstEngine) return version;
-    if (!newest.contains(product) || model::is_older(newest[product], version)) newest[product] = version;
-  }
-  return newest.empty() ? std::string(kFirstEngine) : newest.begin()->second;
-}
 
 /// The server fills in the resources that are not given.
 Result<json::array> groups_of(Patch& given) {
@@ -50,8 +33,7 @@ Result<json::array> groups_of(Patch& given) {
   if (count("masters") > 0) add("master", {"master"}, count("masters"), "small");
   json::array roles{count("warm") + count("cold") == 0 ? "data" : "hot"};
   if (count("masters") == 0) roles.insert(roles.begin(), "master");
-  add("data", std::move(roles), number_at(shape, {"nodes"}, 3), "resources")["disk_type"] =
-      text_at(shape, {"disk_type"});
+  add("data", std::move(roles), count("nodes"), "resources")["disk_type"] = text_at(shape, {"disk_type"});
   for (const char* tier : {"warm", "cold"}) {
     if (count(tier) > 0) add(tier, {tier}, count(tier), "resources");
   }
@@ -84,9 +66,13 @@ Result<int> create_cluster(const Session& session, Patch& given) {
   const std::string file = text_at(given.take("file"));
   if (file.empty()) {
     std::string version = text_at(given.values, {"body", "spec", "version"});
+    if (version.empty() || !given.values.contains("nodes")) {
+      ESAAS_TRY(const json::object catalogue, session.get("/v1/catalogue"));
+      if (version.empty()) version = text_at(catalogue, {"defaults", "version"});
+      given.values.emplace("nodes", json_at(catalogue, {"defaults", "nodes"}));
+    }
     ESAAS_TRY(json::array groups, groups_of(given));
-    body.get_object()["spec"] = json::object{{"version", version.empty() ? default_version(session) : version},
-                                             {"node_groups", std::move(groups)}};
+    body.get_object()["spec"] = json::object{{"version", version}, {"node_groups", std::move(groups)}};
     if (!given.change.dry_run) warn_of_memory(session, object_at(body, {"spec"}));
   } else {
     ESAAS_TRY(body, read_body(file, given.change));

@@ -110,17 +110,22 @@ int restore_snapshot(const Session& session, Patch& given) {
                     snapshot + (given.values.contains("name") ? "/restore-into" : "/restore"), given.values);
 }
 
+int set_repository(const Session& session, Patch& given) {
+  return run_change(session, given.change, "PATCH",
+                    cluster_path(given.cluster, "/repositories/" + percent_encode(given.name)), given.values);
+}
+
 void add_repositories(CLI::App& snapshot, Session& session, Action& action) {
   add_cluster_read(snapshot, session, action, "repositories",
                    "List the snapshot repositories that Elasticsearch has now", list_repositories);
   const PatchCommand add(snapshot, session, action, "register",
-                         "Register a repository in a shared folder or a bucket; it replaces one of that name",
-                         send_values("POST", "/repositories"));
-  add.text("repository", "repository", "Its name")->required();
+                         "Register a repository in a shared folder or a bucket; what is not named stays",
+                         set_repository);
+  add.item("repository", "Its name");
   add.text("location", "location",
            "An absolute path on the agents, to share it with other clusters; else a folder of the cluster's "
            "own. With --type: BUCKET/PATH");
-  add.text("--type", "type", "s3, gcs or azure; default: a shared file system");
+  add.text("--type", "type", "s3, gcs or azure; fs, a shared file system, is the default of a new one");
   add.text("--client", "client", "Whose credentials in the keystore are used; default: default");
   add.flag("--read-only", "read_only", "Read-only; always the case while another cluster writes to it");
 }

@@ -3,10 +3,7 @@
 #include <map>
 
 #include "api/cli/clusters/patch.h"
-#include "core/base/proto_json.h"
 #include "core/base/url.h"
-#include "core/definition/changes.h"
-#include "core/definition/defaults.h"
 #include "core/definition/forms.h"
 #include "core/definition/merging.h"
 
@@ -70,16 +67,7 @@ Result<int> tenant_policies(const Session& session, Patch& given) {
   if (given.values.empty()) return session.print_object(target, {{"tenant", "tenant"}, {"policies", "policies"}});
   given.change.place.in_body = "policies";
   ESAAS_TRY(const json::object patch, policies_patch(session, given));
-  ESAAS_TRY(const json::object before, read_for_change(session, target, given.change));
-  json::value policies = object_at(before, {"policies"});
-  model::Policies now;
-  ESAAS_CHECK(from_json(policies, now));
-  definition::merge_patch(policies, patch);
-  definition::add_schedule_defaults(policies.get_object(), now);
-  // A repeated command must send the same bytes, or its idempotency key would be refused.
-  if (model::Policies ordered; from_json(policies, ordered)) policies = esaas::to_json(ordered);
-  given.change.told = definition::changes_between(object_at(before, {"policies"}), policies.get_object());
-  return run_logged_change(session, given.change, "PUT", target, {{"policies", std::move(policies)}}, "accepted");
+  return run_logged_change(session, given.change, "PATCH", target, {{"policies", patch}}, "accepted");
 }
 
 void add_options_of_policies(const PatchCommand& command) {

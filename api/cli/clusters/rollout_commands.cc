@@ -6,12 +6,8 @@
 namespace esaas::api::cli {
 namespace {
 
-namespace json = boost::json;
-
 /// No patch: it may begin with a snapshot, and is repeated with the same version to correct one that is stuck.
-Result<int> upgrade_cluster(const Session& session, Patch& given) {
-  ESAAS_TRY(const json::object now, session.get(cluster_path(given.cluster)));
-  given.change.told = "version from " + text_at(now, {"spec", "version"}) + " to " + text_at(given.values, {"version"});
+int upgrade_cluster(const Session& session, Patch& given) {
   return run_rollout(session, given, "POST", cluster_path(given.cluster, "/upgrade"), given.values);
 }
 

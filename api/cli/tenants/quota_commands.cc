@@ -11,9 +11,7 @@
 
 #include "api/cli/commands.h"
 #include "api/cli/unit_text.h"
-#include "core/base/json_reading.h"
 #include "core/base/url.h"
-#include "core/definition/changes.h"
 
 namespace esaas::api::cli {
 namespace {
@@ -36,10 +34,9 @@ struct QuotaOptions {
 
 std::string quota_target(const std::string& tenant) { return "/v1/tenants/" + percent_encode(tenant) + "/quota"; }
 
-json::object amounts_over(const json::object& kept, const Amounts& amounts) {
+json::object named(const Amounts& amounts) {
   json::object object;
   for (std::size_t i = 0; i < kResources.size(); ++i) {
-    if (kept.contains(kResources[i])) object[kResources[i]] = kept.at(kResources[i]);
     if (amounts.of[i]) object[kResources[i]] = *amounts.of[i];
   }
   return object;
@@ -107,7 +104,7 @@ int wait_for_quota(const Session& session, const QuotaOptions& options) {
 }
 
 int set(const Session& session, const QuotaOptions& options) {
-  const bool names_any = !amounts_over({}, options.guarantee).empty() || !amounts_over({}, options.limit).empty();
+  const bool names_any = !named(options.guarantee).empty() || !named(options.limit).empty();
   if (names_any == options.none) {
     return print_error({ErrorCode::kInvalidArgument,
                         "specify the amounts of the new quota, or use `esaas tenant quota remove`", "limit",
@@ -115,16 +112,11 @@ int set(const Session& session, const QuotaOptions& options) {
   }
   ChangeOptions change = options.change;
   const std::string target = quota_target(options.tenant);
-  const auto now = options.merges ? read_for_change(session, target, change) : session.get(target);
-  if (!now) return print_error(now.error());
-  const json::object& before = object_at(*now, {now->contains("intended") ? "intended" : "quota"});
-  const json::object kept = options.merges ? before : json::object();
-  const json::object quota{{"guarantee", amounts_over(object_at(kept, {"guarantee"}), options.guarantee)},
-                           {"limit", amounts_over(object_at(kept, {"limit"}), options.limit)}};
-  change.told = definition::changes_between(before, quota);
+  const json::object quota{{"guarantee", named(options.guarantee)}, {"limit", named(options.limit)}};
+  const char* method = options.merges ? "PATCH" : "PUT";
   change.done = "accepted and being sent to the master; check with: esaas tenant show --quota " + options.tenant;
-  if (!options.wait || change.dry_run) return run_change(session, change, "PUT", target, quota);
-  const auto answer = send_change(session, change, "PUT", target, quota);
+  if (!options.wait || change.dry_run) return run_change(session, change, method, target, quota);
+  const auto answer = send_change(session, change, method, target, quota);
   if (!answer) return print_error(answer.error());
   print_changes(session, change, *answer);
   return wait_for_quota(session, options);

@@ -2,10 +2,13 @@
 
 #include <boost/json/array.hpp>
 
+#include <map>
+
 #include "api/routes/handlers.h"
 #include "api/routes/query.h"
 #include "core/model/capabilities.h"
 #include "core/model/companion_kind.h"
+#include "core/model/engine.h"
 #include "core/model/upgrade_path.h"
 
 namespace esaas::api {
@@ -39,6 +42,19 @@ json::object abilities_of(const std::string& engine, const Foundation& foundatio
           {"composable_templates", can::kComposableTemplates.contains(engine)}};
 }
 
+/// Scripts from before there were other engines name none and mean 2.3.3.
+std::string default_version(const std::vector<Offering>& catalogue) {
+  constexpr const char* kFirstEngine = "2.3.3";
+  std::map<std::string, std::string> newest;  // by product
+  for (const Offering& one : catalogue) {
+    if (one.product == "kibana") continue;
+    if (one.version == kFirstEngine) return one.version;
+    std::string& known = newest[one.product];
+    if (known.empty() || model::is_older(known, one.version)) known = one.version;
+  }
+  return newest.empty() ? kFirstEngine : newest.begin()->second;
+}
+
 }  // namespace
 
 Result<http::Response> get_catalogue(Call& call) {
@@ -53,7 +69,8 @@ Result<http::Response> get_catalogue(Call& call) {
                                  {"default_for", offering.default_for}});
     if (offering.product != "kibana") items.back().as_object()["can"] = abilities_of(offering.version, call.foundation);
   }
-  return http::json_response(json::object{{"items", std::move(items)}});
+  const json::object defaults{{"version", default_version(call.foundation.catalogue)}, {"nodes", 3}};
+  return http::json_response(json::object{{"items", std::move(items)}, {"defaults", defaults}});
 }
 
 }  // namespace esaas::api

@@ -1,5 +1,7 @@
 #include "api/routes/clusters/definition_answer.h"
 
+#include <boost/json/serialize.hpp>
+
 #include <algorithm>
 
 #include "api/routes/dry_run.h"
@@ -61,6 +63,18 @@ Answer answer_with_previews(const Call& call, command::DefineCluster define, con
     preview = to_json(own);
   }
   co_return http::json_response(answer);
+}
+
+Result<http::Response> with_step(Result<http::Response> answer, const std::string& what,
+                                 const state::Cluster* cluster) {
+  const auto is_replay = [](const auto& header) { return header.first == "Idempotency-Replayed"; };
+  if (!answer || what.empty() || std::ranges::any_of(answer->headers, is_replay)) return answer;
+  const auto open = cluster != nullptr ? definition::open_operations_of(*cluster) : std::vector<std::string>();
+  // Appended as text: labels are the hot path.
+  answer->body.pop_back();
+  answer->body += R"(,"steps":[{"what":)" + json::serialize(json::string_view(what)) + R"(}],"earlier_operations":)" +
+                  json::serialize(json::array(open.begin(), open.end())) + "}";
+  return answer;
 }
 
 }  // namespace esaas::api

@@ -14,4 +14,9 @@ boost::json::object present_steps(const state::Cluster* cluster, const command::
 Answer answer_with_previews(const Call& call, command::DefineCluster define, const loop::Preview& checked,
                             boost::json::object answer);
 
+/// For the route of one change: says `what` changes as the one step of a definition would, so that clients compare
+/// nothing. `cluster` is null for a change of a tenant.
+Result<http::Response> with_step(Result<http::Response> answer, const std::string& what,
+                                 const state::Cluster* cluster = nullptr);
+
 }  // namespace esaas::api

@@ -8,6 +8,7 @@
 #include "api/routes/body.h"
 #include "api/routes/clusters/cluster_filter.h"
 #include "api/routes/clusters/cluster_routes.h"
+#include "api/routes/clusters/definition_answer.h"
 #include "api/routes/handlers.h"
 #include "api/routes/page.h"
 #include "api/routes/present.h"
@@ -15,6 +16,7 @@
 #include "api/routes/submit.h"
 #include "api/routes/visible.h"
 #include "core/base/proto_json.h"
+#include "core/definition/changes.h"
 
 namespace esaas::api {
 namespace {
@@ -41,6 +43,10 @@ bool add_kept_of(const state::Cluster& cluster, PageBuilder& builder) {
     if (!builder.add(key, std::move(item))) return false;
   }
   return true;
+}
+
+std::string keeping_changes(std::uint32_t before_s, std::uint32_t after_s) {
+  return definition::changes_between({{"keep_s", before_s}}, {{"keep_s", after_s}});
 }
 
 }  // namespace
@@ -105,7 +111,10 @@ Answer set_retention(Call& call) {
   if (!asked.has_keep_s()) co_return fail(ErrorCode::kInvalidArgument, "keep_s: is required", "keep_s", "required");
   set.keep_s = asked.keep_s();
   json::object answer{{"tenant", set.tenant}, {"keep_s", set.keep_s}};
-  co_return co_await answer_change(call, std::move(set), options, std::move(answer));
+  const auto tenant = find_visible_tenant(call, set.tenant).value_or(nullptr);
+  const std::string what = keeping_changes(tenant ? tenant->keep_deleted_s() : 0, set.keep_s);
+  auto response = co_await answer_change(call, std::move(set), options, std::move(answer));
+  co_return with_step(std::move(response), what);
 }
 
 }  // namespace esaas::api

@@ -305,8 +305,8 @@
     parameters: [dry_run, rehearse, IdempotencyKey, IfMatch, Reason]
     requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/label'}}}}
     responses:
-      '200': {$ref: '#/components/responses/preview'}
-      '202': {$ref: '#/components/responses/accepted'}
+      '200': {description: A dry run, content: {application/json: {schema: {$ref: '#/components/schemas/preview_with_step'}}}}
+      '202': {description: Accepted and stored, headers: {Location: {schema: {type: string}}, ETag: {schema: {type: string}}}, content: {application/json: {schema: {$ref: '#/components/schemas/accepted_with_step'}}}}
 /v1/clusters/{cluster}/restart:
   parameters: [Cluster]
   post:
@@ -384,8 +384,8 @@
     parameters: [dry_run, rehearse, IdempotencyKey, IfMatch, Reason]
     requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/limit_copy'}}}}
     responses:
-      '200': {$ref: '#/components/responses/preview'}
-      '202': {$ref: '#/components/responses/accepted'}
+      '200': {description: A dry run, content: {application/json: {schema: {$ref: '#/components/schemas/preview_with_step'}}}}
+      '202': {description: Accepted and stored, headers: {Location: {schema: {type: string}}, ETag: {schema: {type: string}}}, content: {application/json: {schema: {$ref: '#/components/schemas/accepted_with_step'}}}}
 /v1/clusters/{cluster}/switch:
   parameters: [Cluster]
   post:
@@ -420,8 +420,8 @@
     parameters: [dry_run, rehearse, IdempotencyKey, IfMatch, Reason]
     requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/upgrade'}}}}
     responses:
-      '200': {$ref: '#/components/responses/preview'}
-      '202': {$ref: '#/components/responses/accepted'}
+      '200': {description: A dry run, content: {application/json: {schema: {$ref: '#/components/schemas/preview_with_step'}}}}
+      '202': {description: Accepted and stored, headers: {Location: {schema: {type: string}}, ETag: {schema: {type: string}}}, content: {application/json: {schema: {$ref: '#/components/schemas/accepted_with_step'}}}}
 /v1/clusters/{cluster}/move:
   parameters: [Cluster]
   post:
@@ -560,6 +560,39 @@
     responses:
       '200': {$ref: '#/components/responses/preview'}
       '202': {$ref: '#/components/responses/accepted'}
+/v1/clusters/{cluster}/repositories/{repository}:
+  parameters:
+    - Cluster
+    - {name: repository, in: path, required: true, schema: {type: string}}
+  get:
+    operationId: get_repository
+    summary: Get a snapshot repository; the ETag is the cluster's revision
+    x-roles: VOA
+    x-handler: list_repositories
+    x-standby: leader
+    x-no-at: Elasticsearch is asked, and tells only what is
+    responses:
+      '200': {description: 'The repository; 503 while no node answers', headers: {ETag: {schema: {type: string}}}, content: {application/json: {schema: {$ref: '#/components/schemas/registered_repository'}, example: {repository: nightly, registered_by: {kind: unknown}, type: s3, location: backups/search, read_only: false}}}}
+  put:
+    operationId: put_repository
+    summary: Register a snapshot repository, or replace the one of this name
+    x-roles: OA
+    x-change: register_repository
+    parameters: [dry_run, rehearse, IdempotencyKey, IfMatch, Reason]
+    requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/put_repository'}, example: {type: s3, location: backups/search}}}}
+    responses:
+      '200': {description: A dry run, content: {application/json: {schema: {$ref: '#/components/schemas/preview_with_step'}}}}
+      '202': {description: Accepted and stored, headers: {Location: {schema: {type: string}}, ETag: {schema: {type: string}}}, content: {application/json: {schema: {$ref: '#/components/schemas/accepted_with_step'}}}}
+  patch:
+    operationId: patch_repository
+    summary: Register a snapshot repository with a JSON Merge Patch of what it has now
+    x-roles: OA
+    x-change: register_repository
+    parameters: [dry_run, rehearse, IdempotencyKey, IfMatch, Reason]
+    requestBody: {required: true, content: {application/json: {schema: {type: object, additionalProperties: true}, example: {read_only: true}}}}
+    responses:
+      '200': {description: A dry run, content: {application/json: {schema: {$ref: '#/components/schemas/preview_with_step'}}}}
+      '202': {description: Accepted and stored, headers: {Location: {schema: {type: string}}, ETag: {schema: {type: string}}}, content: {application/json: {schema: {$ref: '#/components/schemas/accepted_with_step'}}}}
 /v1/clusters/{cluster}/snapshots:
   parameters: [Cluster]
   get:
@@ -759,8 +792,8 @@
     parameters: [dry_run, rehearse, IdempotencyKey, Reason]
     requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/retention'}}}}
     responses:
-      '200': {$ref: '#/components/responses/preview'}
-      '202': {description: Logged, content: {application/json: {schema: {type: object, required: [tenant, keep_s, seq], properties: {tenant: {type: string}, keep_s: {type: integer}, seq: {type: integer}}}}}}
+      '200': {description: A dry run, content: {application/json: {schema: {$ref: '#/components/schemas/preview_with_step'}}}}
+      '202': {description: Logged, content: {application/json: {schema: {allOf: [{$ref: '#/components/schemas/setting_logged'}, {type: object, required: [keep_s], properties: {keep_s: {type: integer}}}]}}}}
 /v1/clusters/{cluster}/shards:
   parameters: [Cluster]
   get:

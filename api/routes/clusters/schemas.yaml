@@ -371,10 +371,28 @@ known_setting:
   properties:
     key: {type: string}
     value: {type: string}
+one_step:
+  type: object
+  description: As in the answer to a change of a definition. Absent if no value changes, and in a replayed answer
+  properties:
+    steps: {type: array, items: {type: object, required: [what], properties: {what: {type: string, description: 'What changes, from what to what'}}}}
+    earlier_operations: {type: array, items: {type: string}, description: The cluster's open operations; none for a tenant}
+preview_with_step: {allOf: [{$ref: '#/components/schemas/one_step'}, {$ref: '#/components/schemas/preview'}]}
+accepted_with_step: {allOf: [{$ref: '#/components/schemas/one_step'}, {$ref: '#/components/schemas/accepted'}]}
+setting_logged: {allOf: [{$ref: '#/components/schemas/one_step'}, {type: object, required: [tenant, seq], properties: {tenant: {type: string}, seq: {type: integer}}}]}
+put_repository:
+  type: object
+  description: The members are explained at the POST of repositories
+  properties: {repository: {type: string}, type: {type: string}, location: {type: string}, client: {type: string}, read_only: {type: boolean}, reason: {type: string, maxLength: 500}}
+registered_repository:
+  type: object
+  required: [repository, registered_by]
+  properties: {repository: {type: string}, type: {type: string}, location: {type: string}, client: {type: string}, read_only: {type: boolean}, writer: {type: string}, registered_by: {$ref: '#/components/schemas/made_by'}}
 catalogue:
   type: object
   required: [items]
   properties:
+    defaults: {type: object, description: For a client to propose for a new cluster, required: [version, nodes], properties: {version: {type: string}, nodes: {type: integer}}}
     items:
       type: array
       items:

@@ -83,15 +83,17 @@ void add_access(const command::Clusters& clusters, const state::Cluster& cluster
   if (writer != nullptr) item["writer"] = command::name_of_writer(*writer, cluster);
 }
 
+std::unexpected<Error> no_repository(const std::string& name) {
+  return fail(ErrorCode::kNotFound, "the cluster has no repository " + name, "repository", "known_repository");
+}
+
 /// The repository that was named, or all that the cluster has.
 asio::awaitable<Result<std::vector<std::string>>> repositories_of(const Call& call, std::string cluster,
                                                                   std::string named) {
   reconcile::Questions none;
   ESAAS_CO_TRY(auto seen, co_await look_at(call, std::move(cluster), std::move(none)));
   if (named.empty()) co_return std::move(seen.repositories);
-  if (std::ranges::find(seen.repositories, named) == seen.repositories.end()) {
-    co_return fail(ErrorCode::kNotFound, "the cluster has no repository " + named, "repository", "known_repository");
-  }
+  if (std::ranges::find(seen.repositories, named) == seen.repositories.end()) co_return no_repository(named);
   std::vector<std::string> one;
   one.push_back(std::move(named));
   co_return one;
@@ -126,7 +128,12 @@ Answer list_repositories(Call& call) {
   ESAAS_CO_TRY(const auto cluster, find_cluster(call, call.parameters[0]));
   std::string name = cluster->name();
   reconcile::Questions none;
-  ESAAS_CO_TRY(const auto seen, co_await look_at(call, name, std::move(none)));
+  ESAAS_CO_TRY(auto seen, co_await look_at(call, name, std::move(none)));
+  const bool is_of_one = call.parameters.size() > 1;
+  if (is_of_one) {
+    std::erase_if(seen.repositories, [&](const std::string& one) { return one != call.parameters[1]; });
+    if (seen.repositories.empty()) co_return no_repository(call.parameters[1]);
+  }
   std::set<std::string> subjects(seen.repositories.begin(), seen.repositories.end());
   ESAAS_CO_TRY(const auto origins, co_await read_origins(call, std::move(name), std::move(subjects)));
   const loop::FleetView fleet = call.foundation.front.fleet();
@@ -142,8 +149,13 @@ Answer list_repositories(Call& call) {
     }
     const auto told = std::ranges::find(seen.repository_infos, repository, &model::Repository::name);
     if (told != seen.repository_infos.end()) add_access(clusters, *cluster, *told, item);
+    if (told != seen.repository_infos.end() && is_of_one) {
+      item["type"] = told->type();
+      if (told->has_client()) item["client"] = told->client();
+    }
     items.push_back(std::move(item));
   }
+  if (is_of_one) co_return http::json_response(items.front());
   co_return http::json_response(json::object{{"items", std::move(items)}});
 }
 

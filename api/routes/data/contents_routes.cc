@@ -2,6 +2,7 @@
 
 #include "api/routes/body.h"
 #include "api/routes/clusters/cluster_routes.h"
+#include "api/routes/clusters/definition_answer.h"
 #include "api/routes/clusters/look.h"
 #include "api/routes/handlers.h"
 #include "api/routes/name_match.h"
@@ -9,6 +10,7 @@
 #include "api/routes/query.h"
 #include "api/routes/submit.h"
 #include "core/base/proto_json.h"
+#include "core/definition/changes.h"
 #include "core/state/node_files.h"
 #include "reconcilers/fleet/preview/contents_outlook.h"
 
@@ -33,6 +35,13 @@ json::object stage_json(const reconcile::IndexStage& stage) {
   if (!stage.left_alone.empty()) object["why"] = stage.left_alone;
   if (!stage.deleted_because.empty()) object["why"] = stage.deleted_because;
   return object;
+}
+
+json::object bodies_of(const model::ContentItems& items) {
+  json::object bodies;
+  for (const model::ContentItem& item : items)
+    bodies[model::name_of(item.kind()) + "/" + item.name()] = model::body_of(item);
+  return bodies;
 }
 
 }  // namespace
@@ -97,7 +106,14 @@ Answer set_contents(Call& call) {
   ESAAS_CO_CHECK(from_json(object, change));
   if (!object.contains(list) || !object.at(list).is_array())
     co_return fail(ErrorCode::kInvalidArgument, list + ": is required; an empty list removes all", list, "required");
-  co_return co_await submit_operation(call, std::move(options), std::move(operation));
+  const auto cluster = find_cluster_to_be(call, operation.cluster).value_or(nullptr);
+  std::string what;
+  if (cluster && operation.request.has_content()) {
+    what = definition::content_changes(bodies_of(cluster->spec().content().items()),
+                                       bodies_of(operation.request.content().items()));
+  }
+  auto answer = co_await submit_operation(call, std::move(options), std::move(operation));
+  co_return with_step(std::move(answer), what, cluster.get());
 }
 
 }  // namespace esaas::api

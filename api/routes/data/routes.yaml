@@ -40,8 +40,8 @@
     parameters: [dry_run, rehearse, IdempotencyKey, IfMatch, Reason]
     requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/set_content'}, example: {items: [{kind: alias, name: logs, body: {rollover: true}}]}}}}
     responses:
-      '200': {$ref: '#/components/responses/preview'}
-      '202': {$ref: '#/components/responses/accepted'}
+      '200': {description: A dry run, content: {application/json: {schema: {$ref: '#/components/schemas/preview_with_step'}}}}
+      '202': {description: Accepted and stored, headers: {Location: {schema: {type: string}}, ETag: {schema: {type: string}}}, content: {application/json: {schema: {$ref: '#/components/schemas/accepted_with_step'}}}}
 /v1/clusters/{cluster}/keystore:
   parameters: [Cluster]
   patch:

@@ -69,10 +69,18 @@
     parameters: [dry_run, rehearse, IdempotencyKey, Reason]
     requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/quota_change'}}}}
     responses:
-      '200': {$ref: '#/components/responses/preview'}
-      '202':
-        description: Logged, and on its way to the master
-        content: {application/json: {schema: {type: object, required: [tenant, seq], properties: {tenant: {type: string}, seq: {type: integer}}}}}
+      '200': {description: A dry run, content: {application/json: {schema: {$ref: '#/components/schemas/preview_with_step'}}}}
+      '202': {description: Logged, content: {application/json: {schema: {$ref: '#/components/schemas/setting_logged'}}}}
+  patch:
+    operationId: patch_quota
+    summary: Change amounts of a tenant's quota with a JSON Merge Patch
+    x-roles: a
+    x-handler: set_quota
+    parameters: [dry_run, rehearse, IdempotencyKey, Reason]
+    requestBody: {required: true, content: {application/json: {schema: {type: object, additionalProperties: true}, example: {limit: {mem_mib: 65536}}}}}
+    responses:
+      '200': {description: A dry run, content: {application/json: {schema: {$ref: '#/components/schemas/preview_with_step'}}}}
+      '202': {description: Logged, content: {application/json: {schema: {$ref: '#/components/schemas/setting_logged'}}}}
 /v1/tenants/{tenant}/policies:
   parameters:
     - {name: tenant, in: path, required: true, schema: {type: string}}
@@ -92,8 +100,18 @@
     parameters: [dry_run, rehearse, IdempotencyKey, Reason, Emergency]
     requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/set_policies'}}}}
     responses:
-      '200': {$ref: '#/components/responses/preview'}
-      '202': {description: Logged, content: {application/json: {schema: {type: object, required: [tenant, seq], properties: {tenant: {type: string}, seq: {type: integer}}}}}}
+      '200': {description: A dry run, content: {application/json: {schema: {$ref: '#/components/schemas/preview_with_step'}}}}
+      '202': {description: Logged, content: {application/json: {schema: {$ref: '#/components/schemas/setting_logged'}}}}
+  patch:
+    operationId: patch_tenant_policies
+    summary: Change some of the tenant's policies with a JSON Merge Patch
+    x-roles: A
+    x-handler: set_tenant_policies
+    parameters: [dry_run, rehearse, IdempotencyKey, Reason, Emergency]
+    requestBody: {required: true, content: {application/json: {schema: {type: object, additionalProperties: true}, example: {policies: {snapshots: {keep: 30}}}}}}
+    responses:
+      '200': {description: A dry run, content: {application/json: {schema: {$ref: '#/components/schemas/preview_with_step'}}}}
+      '202': {description: Logged, content: {application/json: {schema: {$ref: '#/components/schemas/setting_logged'}}}}
 /v1/tokens:
   get:
     operationId: list_tokens

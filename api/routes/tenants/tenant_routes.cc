@@ -1,6 +1,8 @@
 // The quota of a tenant: what it is promised and may use, and what its clusters want, hold and use of it.
 
 #include "api/routes/body.h"
+#include "api/routes/clusters/definition_answer.h"
+#include "api/routes/etag.h"
 #include "api/routes/handlers.h"
 #include "api/routes/operations/many_previews.h"
 #include "api/routes/query.h"
@@ -8,6 +10,9 @@
 #include "api/routes/visible.h"
 #include "core/base/proto_json.h"
 #include "core/commands/admission.h"
+#include "core/definition/changes.h"
+#include "core/definition/defaults.h"
+#include "core/definition/merging.h"
 #include "core/events/event.pb.h"
 #include "core/model/ids.h"
 #include "reconcilers/fleet/preview/before_after.h"
@@ -18,8 +23,6 @@ namespace {
 
 namespace json = boost::json;
 using command::Amounts;
-
-std::string quota_path(const std::string& tenant) { return "/v1/tenants/" + tenant + "/quota"; }
 
 json::object to_json(const Amounts& amounts) {
   return {{"cpus_milli", amounts.cpus_milli}, {"mem_mib", amounts.mem_mib}, {"disk_mib", amounts.disk_mib}};
@@ -77,6 +80,26 @@ Answer preview_policies(const Call& call, loop::Submission submission) {
   co_return http::json_response(preview);
 }
 
+/// A patch holds only for the values that it is merged into. An unknown tenant is empty: the controller refuses it.
+state::Tenant read_for_change(const Call& call, ChangeOptions& options) {
+  if (call.request().verb == http::Verb::kPatch && !options.if_match)
+    options.if_match = command::tag_of(*resource_of(call), *call.foundation.front.head(), nullptr);
+  const auto tenant = find_visible_tenant(call, call.parameters[0]);
+  return tenant ? **tenant : state::Tenant();
+}
+
+json::object merged(json::value present, const json::object& patch) {
+  definition::merge_patch(present, patch);
+  return std::move(present.get_object());
+}
+
+Answer submit_setting(const Call& call, loop::Submission submission) {
+  ESAAS_CO_TRY(const auto accepted, co_await submit(call, std::move(submission)));
+  auto response = answer_accepted(json::object{{"tenant", call.parameters[0]}}, accepted);
+  response.headers.emplace_back("Location", call.target.path);
+  co_return response;
+}
+
 }  // namespace
 
 Result<http::Response> get_tenant_policies(Call& call) {
@@ -88,7 +111,7 @@ Result<http::Response> get_tenant_policies(Call& call) {
 }
 
 Answer set_tenant_policies(Call& call) {
-  ESAAS_CO_TRY(const auto options, read_change_options(call));
+  ESAAS_CO_TRY(auto options, read_change_options(call));
   ESAAS_CO_TRY(auto object, read_object(call.request()));
   command::SetTenantPolicies set;
   set.tenant = call.parameters[0];
@@ -99,17 +122,19 @@ Answer set_tenant_policies(Call& call) {
     co_return fail(ErrorCode::kInvalidArgument, "policies: is required; \"policies\": {} removes all policies",
                    "policies", "required");
   }
+  const state::Tenant tenant = read_for_change(call, options);
+  const json::object before = esaas::to_json(tenant.policies());
+  if (json::value& policies = object["policies"]; call.request().verb == http::Verb::kPatch && policies.is_object()) {
+    policies = merged(before, policies.get_object());
+    definition::add_schedule_defaults(policies.get_object(), tenant.policies());
+  }
   model::SetPolicies body;
   ESAAS_CO_CHECK(from_json(object, body));
   set.policies = body.policies();
-  const std::string tenant = set.tenant;
+  const std::string what = definition::changes_between(before, esaas::to_json(set.policies));
   auto submission = make_submission(call, std::move(set), options);
-  if (options.dry_run) co_return co_await preview_policies(call, std::move(submission));
-  ESAAS_CO_TRY(const auto accepted, co_await submit(call, std::move(submission)));
-  auto response = http::json_response(json::object{{"tenant", tenant}, {"seq", accepted.seq}}, 202);
-  response.headers.emplace_back("Location", "/v1/tenants/" + tenant + "/policies");
-  if (accepted.replayed) response.headers.emplace_back("Idempotency-Replayed", "true");
-  co_return response;
+  auto answer = (options.dry_run ? preview_policies : submit_setting)(call, std::move(submission));
+  co_return with_step(co_await std::move(answer), what);
 }
 
 Result<http::Response> get_quota(Call& call) {
@@ -139,15 +164,14 @@ Answer set_quota(Call& call) {
   set.method = call.request().method;
   set.url = call.request().target;
   ESAAS_CO_TRY(set.reason, take_reason(call.request(), object));
+  const state::Tenant tenant = read_for_change(call, options);
+  const json::object before = to_json(tenant.has_quota_intended() ? tenant.quota_intended() : tenant.quota());
+  if (call.request().verb == http::Verb::kPatch) object = merged(before, object);
   ESAAS_CO_TRY(set.quota, read_quota(object));
-  const std::string tenant = set.tenant;
+  const std::string what = definition::changes_between(before, to_json(set.quota));
   auto submission = make_submission(call, std::move(set), options);
-  if (options.dry_run) co_return co_await answer_preview(call, std::move(submission));
-  ESAAS_CO_TRY(const auto accepted, co_await submit(call, std::move(submission)));
-  auto response = http::json_response(json::object{{"tenant", tenant}, {"seq", accepted.seq}}, 202);
-  response.headers.emplace_back("Location", quota_path(tenant));
-  if (accepted.replayed) response.headers.emplace_back("Idempotency-Replayed", "true");
-  co_return response;
+  auto answer = (options.dry_run ? answer_preview : submit_setting)(call, std::move(submission));
+  co_return with_step(co_await std::move(answer), what);
 }
 
 }  // namespace esaas::api
