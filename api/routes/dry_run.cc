@@ -11,7 +11,6 @@
 #include "core/base/contains.h"
 #include "core/base/proto_json.h"
 #include "core/events/event.pb.h"
-#include "core/gate/node_steps.h"
 #include "core/model/rule_names.h"
 #include "reconcilers/fleet/preview/outlook.h"
 #include "reconcilers/fleet/preview/preview_json.h"
@@ -161,18 +160,7 @@ json::object to_json(const loop::Preview& preview) {
 
 asio::awaitable<Result<http::Response>> answer_preview(const Call& call, loop::Submission submission) {
   ESAAS_CO_TRY(const auto previewed, co_await ask_for_preview(call, std::move(submission)));
-  json::object object = to_json(previewed);
-  for (const event::Event& event : previewed.events) {
-    const auto cluster = event.has_node_declared_lost() ? call.foundation.front.cluster(event.cluster()) : nullptr;
-    const state::Node* node = cluster ? state::find_node(*cluster, event.node_declared_lost().node()) : nullptr;
-    if (node != nullptr && gate::loses_metadata(*cluster, *node))
-      object["consequences"] =
-          json::array{"Without this master, the cluster forgets its indices and which shard copies are current."};
-  }
-  if (!previewed.events.empty() &&
-      previewed.events.front().evacuation_began().cause() == model::EVACUATION_CAUSE_REQUESTED)
-    ESAAS_CO_CHECK(co_await add_evacuation(call, previewed.events.front().evacuation_began().agent_id(), object));
-  co_return http::json_response(object);
+  co_return http::json_response(to_json(previewed));
 }
 
 }  // namespace esaas::api
