@@ -102,6 +102,7 @@ export default {
     await admin.open("Admin", "Agents");
     await admin.sees("512 MiB", admin.row("orders/data-0"));
     await admin.press("Declare lost");
+    await admin.look("agent-lost");
     await admin.confirm(hostname);
     await admin.press("Declare lost");
     await admin.area.getByRole("alert").waitFor();

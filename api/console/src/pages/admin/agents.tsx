@@ -1,26 +1,22 @@
-import { useEffect, useState } from "preact/hooks";
 import { may } from "../../api/access";
-import { ApiError, dryRun, send } from "../../api/client";
-import { useQuery, type Query } from "../../api/query";
-import type { Preview, Schema } from "../../api/types";
+import { send } from "../../api/client";
+import { useQuery } from "../../api/query";
+import type { Schema } from "../../api/types";
 import { t } from "../../i18n";
 import { list, NONE, resources } from "../../i18n/format";
 import { href } from "../../router";
 import { ConfirmButton } from "../../ui/confirm";
 import { DialogButton } from "../../ui/dialog";
-import { Loaded } from "../../ui/feedback";
-import { ReasonInput, useFields } from "../../ui/fields";
+import { NameCheck, ReasonInput, useFields } from "../../ui/fields";
 import { Form } from "../../ui/form";
 import { Section } from "../../ui/layout";
 import { PagedTable } from "../../ui/paged_table";
 import { pageCursor } from "../../ui/pager";
-import { Sentences } from "../../ui/sentences";
 import { Status } from "../../ui/status";
 import type { Column } from "../../ui/table";
 import { Downtime, stageText } from "../campaigns/downtime";
 import { CampaignLink } from "../campaigns/link";
-import { Impact } from "../change/consequences";
-import { Fit } from "../change/fit";
+import { Outlook, useOutlook } from "./outlook";
 import { RebootForm } from "./reboot_form";
 
 type Agent = Schema<"agent">;
@@ -93,30 +89,32 @@ const columns = (): Column<Agent>[] => [
 
 function Evacuation({ agent }: { agent: string }) {
   const [{ reason }, bind] = useFields({ reason: "" });
-  const [outlook, setOutlook] = useState<Query<Preview>>({ loading: true });
-  useEffect(() => {
-    const stop = new AbortController();
-    dryRun("evacuate_agent", { agent }, {}, stop.signal).then(
-      (data) => setOutlook({ data }),
-      (error) => setOutlook({ error: ApiError.from(error) }),
-    );
-    return () => stop.abort();
-  }, [agent]);
+  const outlook = useOutlook("evacuate_agent", agent);
   return (
     <Form
       action={t("Evacuate")}
       disabled={outlook.loading}
       onSubmit={() => send("evacuate_agent", { agent }, { reason })}
     >
-      <Loaded query={outlook}>
-        {({ fit, impact, consequences = [] }) => (
-          <>
-            <Fit fit={fit} />
-            <Impact of={impact} />
-            <Sentences of={consequences} />
-          </>
-        )}
-      </Loaded>
+      <Outlook of={outlook} />
+      <ReasonInput {...bind("reason")} />
+    </Form>
+  );
+}
+
+function Loss({ agent_id: agent, hostname }: Agent) {
+  const [{ reason, typed }, bind] = useFields({ reason: "", typed: "" });
+  const outlook = useOutlook("declare_agent_lost", agent);
+  return (
+    <Form
+      action={t("Declare lost")}
+      danger
+      disabled={outlook.loading || typed !== hostname}
+      onSubmit={(emergency) => send("declare_agent_lost", { agent }, { reason }, emergency)}
+    >
+      <p>{t("Only for a machine that will never come back. Its nodes start elsewhere without their data.")}</p>
+      <Outlook of={outlook} />
+      <NameCheck expected={hostname} {...bind("typed")} />
       <ReasonInput {...bind("reason")} />
     </Form>
   );
@@ -156,13 +154,9 @@ function actions(agent: Agent) {
         </DialogButton>
       )}
       {nodes.length > 0 && (
-        <ConfirmButton
-          label={t("Declare lost")}
-          route="declare_agent_lost"
-          irreversible
-          {...target}
-          consequence={t("Only for a machine that will never come back. Its nodes start elsewhere without their data.")}
-        />
+        <DialogButton label={t("Declare lost")} title={`${t("Declare lost")} · ${hostname}`} needs="declare_agent_lost">
+          <Loss {...agent} />
+        </DialogButton>
       )}
     </>
   );

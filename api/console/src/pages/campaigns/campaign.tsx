@@ -3,6 +3,7 @@ import { useQuery } from "../../api/query";
 import type { Campaign, Schema } from "../../api/types";
 import { t } from "../../i18n";
 import { href, hrefWith, param } from "../../router";
+import { Conditions } from "../../ui/conditions";
 import { ConfirmButton } from "../../ui/confirm";
 import { Loaded } from "../../ui/feedback";
 import { PageHead, Section, Time } from "../../ui/layout";
@@ -57,7 +58,13 @@ function Trace({ id }: { id: string }) {
   );
 }
 
-function Details({ campaign, agents, requested_by_name, today }: Schema<"campaign"> & { today?: Campaign }) {
+function Details({
+  campaign,
+  agents,
+  conditions = [],
+  requested_by_name,
+  today,
+}: Schema<"campaign"> & { today?: Campaign }) {
   return (
     <>
       <PageHead
@@ -77,6 +84,7 @@ function Details({ campaign, agents, requested_by_name, today }: Schema<"campaig
       >
         <Controls campaign={campaign} />
       </PageHead>
+      <Conditions items={conditions} named />
       <div class="columns">
         <Section title={t("Progress")}>
           <Progress campaign={campaign} />

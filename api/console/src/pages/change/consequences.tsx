@@ -16,9 +16,10 @@ export const costText = ({ before, after, currency }: NonNullable<Typed["cost"]>
   span(money(before, currency), "→", money(after, currency));
 
 function deletedText({ data_deleted: all, data_deleted_more = 0 }: Typed): string {
-  const names = all
-    .slice(0, DELETED_SHOWN)
-    .map(({ name, cluster = name }) => (cluster === name ? name : `${cluster}/${name}`));
+  const names = all.slice(0, DELETED_SHOWN).map(({ kind, name, cluster = name }) => {
+    const whole = cluster === name ? name : `${cluster}/${name}`;
+    return kind === "shards" ? t("shards of {index}", { index: whole }) : whole;
+  });
   const count = all.length - names.length + data_deleted_more;
   return list([...names, count > 0 ? t("and {count} more", { count }) : ""]);
 }
