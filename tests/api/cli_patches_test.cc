@@ -335,6 +335,8 @@ TEST_F(CliPatches, EachOptionOfARepositoryChangesOnlyItsOwnField) {
   EXPECT_EQ(type(set + "--client warm").err, "client from cold to warm\n");
   EXPECT_EQ(type(set + "bucket/b").err, "location from bucket/a to bucket/b\n");
   EXPECT_EQ(type(set + "--read-only=false").err, "read_only from true to false\n");
+  EXPECT_EQ(type("cluster snapshot register search nightly").err,
+            "location from bucket/b to none; type from s3 to none; client from warm to none\n");
 }
 
 TEST_F(CliPatches, CreateTakesItsDefaultsFromTheServer) {

@@ -199,6 +199,24 @@ TEST_F(SnapshotRoutes, APatchOfARepositoryKeepsWhatWasAskedFor) {
   }
 }
 
+TEST_F(SnapshotRoutes, APatchNeverMovesARepositoryWithoutBeingAsked) {
+  event::Event found;
+  found.set_cluster("search");
+  for (const char* type : {"fs", "hdfs"}) {
+    model::Repository& listed = *found.mutable_repositories_found()->add_repositories();
+    listed.set_name(type);
+    listed.set_type(type);
+    listed.set_location("/srv/a");
+  }
+  api_.front.append(std::move(found));
+  const std::string path = "/v1/clusters/search/repositories/";
+  EXPECT_EQ(client_->request("PATCH", path + "hdfs", R"({"read_only":true})").problem_rule(), "repository_type");
+  const auto answer = client_->request("PATCH", path + "fs", R"({"type":null})");
+  ASSERT_EQ(answer.status, 202U) << answer.body;
+  const auto operation = api_.front.operation(text_at(answer.json(), {"operation_id"}));
+  EXPECT_EQ(operation->request().register_repository().location(), "/srv/a");
+}
+
 TEST_F(SnapshotRoutes, ASnapshotSaysWhichOfItsIndicesTheClusterHas) {
   reconcile::Observation& seen = *api_.front.observation;
   seen.asked.snapshots = {{"backup", "monday"}, {"backup", "never"}};

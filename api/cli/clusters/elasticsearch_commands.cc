@@ -110,8 +110,11 @@ int restore_snapshot(const Session& session, Patch& given) {
                     snapshot + (given.values.contains("name") ? "/restore-into" : "/restore"), given.values);
 }
 
+/// With nothing to merge, it asks for a folder of the cluster's own.
 int set_repository(const Session& session, Patch& given) {
-  return run_change(session, given.change, "PATCH",
+  const char* method = given.values.empty() ? "PUT" : "PATCH";
+  given.values["repository"] = given.name;
+  return run_change(session, given.change, method,
                     cluster_path(given.cluster, "/repositories/" + percent_encode(given.name)), given.values);
 }
 
@@ -123,8 +126,8 @@ void add_repositories(CLI::App& snapshot, Session& session, Action& action) {
                          set_repository);
   add.item("repository", "Its name");
   add.text("location", "location",
-           "An absolute path on the agents, to share it with other clusters; else a folder of the cluster's "
-           "own. With --type: BUCKET/PATH");
+           "An absolute path on the agents, to share it with other clusters. With --type: BUCKET/PATH. Without it and "
+           "any option: a folder of the cluster's own");
   add.text("--type", "type", "s3, gcs or azure; fs, a shared file system, is the default of a new one");
   add.text("--client", "client", "Whose credentials in the keystore are used; default: default");
   add.flag("--read-only", "read_only", "Read-only; always the case while another cluster writes to it");

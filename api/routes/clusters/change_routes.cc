@@ -7,7 +7,6 @@
 #include "api/routes/submit.h"
 #include "core/base/json_reading.h"
 #include "core/base/proto_json.h"
-#include "core/commands/drills.h"
 #include "core/definition/changes.h"
 #include "core/definition/merging.h"
 #include "core/definition/outcome.h"
@@ -79,10 +78,14 @@ boost::asio::awaitable<Result<model::RegisterRepository>> find_registration(cons
     if (open && open->request().register_repository().repository() == name)
       present = open->request().register_repository();
   }
-  const auto listed = command::registration_in_twin(cluster, name);
-  if (!present.repository().empty() || !listed) co_return present;
-  present = *listed;
-  present.set_read_only(std::ranges::find(cluster.repositories(), name, &model::Repository::name)->read_only());
+  const auto listed = std::ranges::find(cluster.repositories(), name, &model::Repository::name);
+  if (!present.repository().empty() || listed == cluster.repositories().end()) co_return present;
+  present.set_repository(name);
+  present.set_location(listed->location());
+  present.set_read_only(listed->read_only());
+  // A type that only its owner can register stays too, so a patch of it is refused.
+  if (listed->type() != "fs") present.set_type(listed->type());
+  if (listed->has_client()) present.set_client(listed->client());
   if (!present.read_only()) co_return present;
   std::function<Result<bool>()> read = [&log = call.foundation.log, owner = cluster.name(), name] {
     return was_asked_read_only(log, owner, name);
@@ -97,7 +100,8 @@ json::object patched(const model::RegisterRepository& present, const json::objec
   json::value merged = esaas::to_json(present);
   const std::string type = present.has_type() ? present.type() : "fs";
   const bool is_folder = string_at(patch, {"location"}).starts_with('/');
-  if (patch.contains("type") ? string_at(patch, {"type"}) != type : is_folder) {
+  const std::string_view wanted = string_at(patch, {"type"});
+  if (patch.contains("type") ? (wanted.empty() ? "fs" : wanted) != type : is_folder) {
     for (const char* member : {"type", "location", "client"}) merged.get_object().erase(member);
   }
   definition::merge_patch(merged, patch);
@@ -115,7 +119,11 @@ Answer change_cluster(Call& call) {
   model::RegisterRepository present;
   if (is_repository) {
     ESAAS_CO_TRY(present, co_await find_registration(call, *cluster));
-    if (call.request().verb == http::Verb::kPatch) object = patched(present, object);
+    if (call.request().verb == http::Verb::kPatch) {
+      object = patched(present, object);
+      // It holds only for the values that it was merged into.
+      options.if_match = options.if_match.value_or(cluster->revision());
+    }
   }
   ESAAS_CO_CHECK(from_json(object, change));
   ESAAS_CO_CHECK(take_from_path(call, change));
