@@ -82,6 +82,8 @@ class SickNodes(ClusterStory):
         self.do("policies", "--node-start", "1h")
         operation = self.begin_blocked_scale_in()
         before = self.attempts()
+        # Or the next poll could find every shard elsewhere, and finish the removal before the cancel.
+        self.esaas.run("operation", "pause", operation)
         os.kill(self.pids("data-2")[0], signal.SIGKILL)
         self.esaas.wait("it is away", lambda: not self.is_whole(3))
         self.esaas.run("operation", "cancel", operation)
