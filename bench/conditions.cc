@@ -1,7 +1,7 @@
 // What does the list of conditions cost, and does that grow with the fleet alone?
 //
 // Measured: finding all conditions and wording the worst 100, for clusters of three nodes that are all well, and for
-// clusters that are all red, have each node down and held, and wait for a campaign (8 conditions each).
+// clusters that are all red, have each node down and held, and wait for a campaign (9 conditions each).
 // Limit: linear, and at 20,000 clusters the 100 ms that a read of the console may take.
 
 #include "reconcilers/fleet/reports/conditions.h"
