@@ -3,8 +3,8 @@ import { useEffect, useState } from "preact/hooks";
 import { ApiError, dryRun } from "../../api/client";
 import type { Query } from "../../api/query";
 import type { Preview } from "../../api/types";
-import { Loaded } from "../../ui/feedback";
-import { Sentences } from "../../ui/sentences";
+import { Notice, Placeholder } from "../../ui/feedback";
+import { Said, Sentences } from "../../ui/sentences";
 import { Impact } from "../change/consequences";
 import { Fit } from "../change/fit";
 
@@ -21,14 +21,20 @@ export function useOutlook(route: "evacuate_agent" | "reboot_agent" | "declare_a
   return outlook;
 }
 
-export const Outlook = ({ of }: { of: Query<Preview> }) => (
-  <Loaded query={of}>
-    {({ fit, impact, consequences = [] }) => (
-      <>
-        <Fit fit={fit} />
-        <Impact of={impact} />
-        <Sentences of={consequences} />
-      </>
-    )}
-  </Loaded>
-);
+export function Outlook({ of: { data, error } }: { of: Query<Preview> }) {
+  if (error) {
+    return (
+      <Notice tone="warn">
+        <Said text={error.message} quotes />
+      </Notice>
+    );
+  }
+  if (!data) return <Placeholder />;
+  return (
+    <>
+      <Fit fit={data.fit} />
+      <Impact of={data.impact} />
+      <Sentences of={data.consequences ?? []} />
+    </>
+  );
+}
