@@ -43,6 +43,11 @@ def phrases_of(source):
                 yield piece.strip(' .,:;()"')
 
 
+def is_covered(phrase, known):
+    """As the server does, it also tries the phrase without its field."""
+    return phrase in known or re.sub(r"^[\w.]+: ", "", phrase) in known
+
+
 def missing_phrases(folders):
     known = "\n".join(form for messages in files().values() for one in messages for form in forms_of(one))
     lines = [line for file in MESSAGES.glob("*.unshown") for line in file.read_text(encoding="utf-8").splitlines()]
@@ -51,7 +56,7 @@ def missing_phrases(folders):
         for source in [TOP / folder] if (TOP / folder).is_file() else sorted((TOP / folder).rglob("*")):
             name = str(source.relative_to(TOP))
             if source.suffix in (".cc", ".h") and name not in unshown and (name == folder or not name.startswith(tuple(SILENT))):
-                yield from (f"{name}: {one}" for one in phrases_of(source) if one not in known and f"{name}: {one}" not in unshown)
+                yield from (f"{name}: {one}" for one in phrases_of(source) if not is_covered(one, known) and f"{name}: {one}" not in unshown)
 
 
 class Catalogue(unittest.TestCase):

@@ -34,6 +34,13 @@ TEST(Recognise, AFindingIsKnownWithoutItsMark) {
   EXPECT_EQ(messages.at(finding).at_pointer("/values/search"), "/a/_search");
 }
 
+TEST(Recognise, ARefusalIsKnownUnderItsPathInADefinition) {
+  boost::json::object messages;
+  EXPECT_TRUE(recognise("users.app@shop.password: must be 8 to 72 printable ASCII characters", messages));
+  EXPECT_TRUE(recognise("autoscaling.front.disk_percent: front holds no data", messages));
+  EXPECT_TRUE(recognise("spec.labels: the cluster would have more than 64", messages));
+}
+
 TEST(Recognise, WhatPeopleWroteIsLeftAlone) {
   const auto answer = boost::json::parse(R"({"reason":"No node responds.","labels":[{"value":"No node responds."}]})");
   EXPECT_THAT(messages_in(answer), ::testing::IsEmpty());
