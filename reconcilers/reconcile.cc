@@ -28,6 +28,7 @@
 #include "reconcilers/nodes/node_set.h"
 #include "reconcilers/nodes/placement/placement.h"
 #include "reconcilers/nodes/placement/zone_spread.h"
+#include "reconcilers/nodes/proxies/addresses.h"
 #include "reconcilers/nodes/proxies/companions.h"
 #include "reconcilers/nodes/proxies/grants.h"
 #include "reconcilers/nodes/proxies/servers.h"
@@ -75,6 +76,7 @@ void reconcile_address(const View& view, Draft& draft) {
   }
   reconcile_launches(view, draft, choose_places(view, draft, may_place_companion));
   reconcile_servers(view, draft);
+  reconcile_addresses(view, draft);
   reconcile_companions(view, draft);
   reconcile_kept(view, draft);
   reconcile_outcome(view, draft);
@@ -102,6 +104,7 @@ void reconcile_running(const View& view, Draft& draft) {
   reconcile_abandoned_shards(view, draft);
   reconcile_recovery_guard(view, draft);
   reconcile_servers(view, draft);
+  reconcile_addresses(view, draft);
   reconcile_companions(view, draft);
   reconcile_release(view, draft);
   if (!ends_operation(draft)) reconcile_outcome(view, draft);
@@ -139,6 +142,7 @@ void reconcile_suspended(const View& view, Draft& draft) {
 }
 
 void reconcile_deleted(const View& view, Draft& draft) {
+  if (pass_addresses_on(view, draft)) return;
   reconcile_steps(view, draft);
   reconcile_recovery(view, draft);
   reconcile_rehearsals(view, draft);
@@ -149,6 +153,7 @@ void reconcile_deleted(const View& view, Draft& draft) {
 }
 
 void reconcile_deleting(const View& view, Draft& draft) {
+  if (pass_addresses_on(view, draft)) return;
   reconcile_steps(view, draft);
   reconcile_recovery(view, draft);
   reconcile_rehearsals(view, draft);

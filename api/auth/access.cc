@@ -10,9 +10,9 @@ struct RoleName {
   std::string_view name;
 };
 constexpr std::array kRoleNames{
-    RoleName{model::TOKEN_ROLE_VIEWER, "viewer"}, RoleName{model::TOKEN_ROLE_OPERATOR, "operator"},
-    RoleName{model::TOKEN_ROLE_BILLING, "billing"}, RoleName{model::TOKEN_ROLE_ADMIN, "admin"},
-    RoleName{model::TOKEN_ROLE_SEARCHER, "searcher"}};
+    RoleName{model::TOKEN_ROLE_VIEWER, "viewer"},     RoleName{model::TOKEN_ROLE_OPERATOR, "operator"},
+    RoleName{model::TOKEN_ROLE_BILLING, "billing"},   RoleName{model::TOKEN_ROLE_ADMIN, "admin"},
+    RoleName{model::TOKEN_ROLE_SEARCHER, "searcher"}, RoleName{model::TOKEN_ROLE_GATEWAY, "gateway"}};
 
 }  // namespace
 

@@ -91,6 +91,7 @@ void add_client_commands(CLI::App& app, Session& session, Action& action) {
   add_capacity_command(app, session, action);
   add_names_command(app, session, action);
   add_firewall_command(app, session, action);
+  add_gateway_command(app, session, action);
   add_node_lost_command(*app.get_subcommand("cluster"), session, action);
   add_log_commands(app, session, action);
   add_plan_command(app, session, action);

@@ -59,6 +59,7 @@ void add_apply_command(CLI::App& app, Session& session, Action& action);
 /// Below `esaas operation`.
 void add_batch_command(CLI::App& operation, Session& session, Action& action);
 void add_firewall_command(CLI::App& app, Session& session, Action& action);
+void add_gateway_command(CLI::App& app, Session& session, Action& action);
 void add_installation_commands(CLI::App& app, Session& session, Action& action);
 void add_digest_commands(CLI::App& app, Session& session, Action& action);
 /// Below `esaas bill`.

@@ -14,6 +14,7 @@
 #include "api/auth/settings.h"
 #include "api/http/limits.h"
 #include "core/base/network.h"
+#include "core/model/gateways.h"
 #include "core/model/kafka_cluster.h"
 #include "core/model/platforms.h"
 #include "core/model/remote_cluster.h"
@@ -128,6 +129,8 @@ struct Config {
   std::vector<ArtifactConfig> artifacts;
   std::string haproxy_program = "haproxy";  ///< on the agents
   std::string haproxy_image;
+  std::uint64_t proxy_move_deadline_s = 900;
+  model::Gateways gateways;
   std::vector<KibanaConfig> kibanas;
   std::vector<model::RemoteCluster> remotes;
   std::vector<model::KafkaCluster> kafkas;

@@ -38,16 +38,23 @@ void read_access(TableReader& reader, const std::filesystem::path& directory, co
   access.in_cluster = *environment.kubernetes_service;
 }
 
-void read_network(TableReader& reader, kubernetes::Options& options) {
-  reader.flag("load_balancers", options.has_load_balancers);
-  read_labels(reader, "service_annotations", options.service_annotations);
-  reader.text("controller_namespace", options.controller_namespace);
-  reader.texts("admitted_networks", options.admitted_networks);
+void read_networks(TableReader& reader, std::string_view key, std::vector<std::string>& networks) {
+  reader.texts(key, networks);
   const auto is_network = [](const std::string& text) {
     return text.contains('/') && Network::parse(text).has_value();
   };
-  if (!std::ranges::all_of(options.admitted_networks, is_network))
-    reader.mistake("admitted_networks", "must list networks, such as 10.0.0.0/24");
+  if (!std::ranges::all_of(networks, is_network)) reader.mistake(key, "must list networks, such as 10.0.0.0/24");
+}
+
+void read_network(TableReader& reader, kubernetes::Options& options) {
+  reader.flag("cluster_load_balancers", options.has_cluster_load_balancers);
+  read_labels(reader, "cluster_service_annotations", options.cluster_service_annotations);
+  reader.flag("load_balancers", options.has_load_balancers);
+  read_labels(reader, "service_annotations", options.service_annotations);
+  read_networks(reader, "pod_networks", options.pod_networks);
+  if (options.pod_networks.empty()) reader.mistake("pod_networks", "must list networks, such as 10.0.0.0/24");
+  reader.text("controller_namespace", options.controller_namespace);
+  read_networks(reader, "admitted_networks", options.admitted_networks);
   reader.texts("reaches", options.reaches);
 }
 
@@ -88,7 +95,8 @@ void read_platforms(TableReader& top, const std::filesystem::path& directory, co
     read_access(reader, directory, environment, one.access);
     reader.done();
     if (platforms.find(one.options.name) != nullptr) reader.mistake("name", "is listed twice");
-    platforms.scheduled.push_back({one.options.name, !one.options.snapshot_storage_class.empty(), one.options.reaches});
+    platforms.scheduled.push_back({one.options.name, !one.options.snapshot_storage_class.empty(), one.options.reaches,
+                                   one.options.namespace_prefix});
   }
   platforms.has_mesos = readers.empty() || top.table("mesos") != nullptr;
   const std::vector<std::string> names = platforms.names();

@@ -7,6 +7,7 @@
 #include <set>
 
 #include "api/config/companions.h"
+#include "api/config/gateways.h"
 #include "api/config/ha.h"
 #include "api/config/isolation.h"
 #include "api/config/kubernetes.h"
@@ -440,7 +441,9 @@ Config read_all(const toml::table& table, Reading& reading) {
     haproxy.mistake("program", "is empty: set a command on the agents' PATH, or a path");
   haproxy.text("image", config.haproxy_image);
   check_image(haproxy, config.haproxy_image);
+  config.proxy_move_deadline_s = haproxy.number("move_deadline_s", config.proxy_move_deadline_s, 0, 7 * 86'400);
   haproxy.done();
+  config.gateways = read_gateways(reader.table("gateway"), reading.directory, reading.mistakes);
   for (const char* program : {"kibana", "dashboards"}) read_kibanas(reader.tables(program), program, config, reading);
   read_companions(reader, reading.directory, config, reading.mistakes);
   config.remotes = read_remotes(reader, reading.directory, reading.mistakes);

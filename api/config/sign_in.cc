@@ -26,7 +26,7 @@ auth::GroupGrant read_group(const toml::table* table, std::vector<Mistake>& mist
   if (tenant.empty()) reader.mistake("tenant", "is required: a tenant's name, or * for all tenants");
   if (tenant != "*") mapping.grant.set_tenant(tenant);
   mapping.grant.set_role(auth::parse_role(role).value_or(model::TOKEN_ROLE_UNSPECIFIED));
-  if (mapping.grant.role() == model::TOKEN_ROLE_UNSPECIFIED)
+  if (mapping.grant.role() == model::TOKEN_ROLE_UNSPECIFIED || mapping.grant.role() == model::TOKEN_ROLE_GATEWAY)
     reader.mistake("role", "must be viewer, searcher, operator, billing or admin");
   reader.done();
   return mapping;

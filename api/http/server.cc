@@ -4,7 +4,6 @@
 #include <boost/asio/ip/tcp.hpp>
 #include <boost/asio/post.hpp>
 #include <boost/asio/redirect_error.hpp>
-#include <boost/asio/ssl/context.hpp>
 #include <boost/asio/steady_timer.hpp>
 #include <boost/asio/use_awaitable.hpp>
 
@@ -13,6 +12,7 @@
 #include <thread>
 #include <vector>
 
+#include "api/http/certificate.h"
 #include "api/http/listening.h"
 #include "api/http/problem.h"
 #include "api/http/session.h"
@@ -40,17 +40,18 @@ class Server::Impl {
 
  private:
   Result<void> load_tls();
+  void follow_certificate(const std::stop_token& stop);
   asio::awaitable<void> accept_connections();
   void take(Tcp::socket socket, Shard& shard);
   void turn_away(Tcp::socket& socket);
 
   ServerSettings settings_;
   SessionContext context_;
-  std::optional<asio::ssl::context> tls_;
   std::vector<std::unique_ptr<Shard>> shards_;
   std::optional<Tcp::acceptor> acceptor_;
   std::size_t next_shard_ = 0;
   std::vector<std::jthread> threads_;
+  std::jthread renewer_;
 };
 
 Result<void> Server::Impl::load_tls() {
@@ -58,30 +59,22 @@ Result<void> Server::Impl::load_tls() {
   if (settings_.certificate_file.empty() || settings_.key_file.empty()) {
     return fail(ErrorCode::kInvalidArgument, "TLS needs a certificate and a key", "tls", "tls_pair");
   }
-  tls_.emplace(asio::ssl::context::tls_server);
-  boost::system::error_code ec;
-  tls_->set_options(asio::ssl::context::default_workarounds | asio::ssl::context::no_sslv2 |
-                        asio::ssl::context::no_sslv3 | asio::ssl::context::no_tlsv1 | asio::ssl::context::no_tlsv1_1,
-                    ec);
-  if (!ec) tls_->use_certificate_chain_file(settings_.certificate_file, ec);
-  if (ec) {
-    return fail(ErrorCode::kInvalidArgument,
-                settings_.certificate_file + " is not a usable certificate: " + ec.message(),
-                "http.tls.certificate_file");
-  }
-  tls_->use_private_key_file(settings_.key_file, asio::ssl::context::pem, ec);
-  if (ec) {
-    return fail(ErrorCode::kInvalidArgument,
-                settings_.key_file + " is not a usable key for the certificate: " + ec.message(), "http.tls.key_file");
-  }
-  context_.tls = &*tls_;
+  if (settings_.certificate == nullptr) settings_.certificate = std::make_shared<Certificate>();
+  ESAAS_CHECK(settings_.certificate->look_at(settings_.certificate_file, settings_.key_file));
+  context_.tls = settings_.certificate.get();
   return {};
+}
+
+/// By their contents, since links may be swapped anywhere on the way to them.
+void Server::Impl::follow_certificate(const std::stop_token& stop) {
+  while (store::rest(stop, settings_.certificate_period))
+    static_cast<void>(settings_.certificate->look_at(settings_.certificate_file, settings_.key_file));
 }
 
 Result<void> Server::Impl::start() {
   ESAAS_TRY(const auto address, parse_listen_address(settings_.address));
   ESAAS_CHECK(load_tls());
-  if (shows_tokens(address, tls_.has_value(), settings_.allow_plain_remote)) {
+  if (shows_tokens(address, context_.tls != nullptr, settings_.allow_plain_remote)) {
     return fail(ErrorCode::kInvalidArgument, settings_.address + " " + std::string(kShowsTokens), "http.listen",
                 "tls_beyond_loopback");
   }
@@ -97,6 +90,8 @@ Result<void> Server::Impl::start() {
   asio::co_spawn(shards_.front()->context(), accept_connections(), std::move(on_end));
   for (auto& shard : shards_)
     threads_.push_back(store::start_thread("http", [&shard](const std::stop_token&) { shard->run(); }));
+  if (context_.tls != nullptr)
+    renewer_ = store::start_thread("http-tls", [this](const std::stop_token& stop) { follow_certificate(stop); });
   return {};
 }
 
@@ -133,7 +128,7 @@ void Server::Impl::take(Tcp::socket socket, Shard& shard) {
 /// One connection too many: told so if the socket takes it at once, never waited for.
 void Server::Impl::turn_away(Tcp::socket& socket) {
   boost::system::error_code ec;
-  if (!tls_) {
+  if (context_.tls == nullptr) {
     std::string bytes;
     serialize(problem_response({ErrorCode::kUnavailable, "too many connections", "", "connections_max"}, ""), false,
               false, bytes);
@@ -153,6 +148,7 @@ void Server::Impl::stop() {
   for (auto& shard : shards_) shard->finish(settings_.limits.shutdown_grace);
   for (auto& thread : threads_) thread.join();
   threads_.clear();
+  renewer_ = {};
 }
 
 Server::Server(ServerSettings settings, Service& service)

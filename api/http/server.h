@@ -3,6 +3,7 @@
 // called from one thread; the rest is thread-safe. It must outlive whatever may still answer its exchanges: stop the
 // server, then the controller, then destroy the server.
 
+#include <chrono>
 #include <cstdint>
 #include <functional>
 #include <memory>
@@ -17,6 +18,7 @@
 
 namespace esaas::api::http {
 
+class Certificate;
 class Listener;
 
 struct ServerSettings {
@@ -27,8 +29,11 @@ struct ServerSettings {
   std::shared_ptr<const Listener> listener;
   std::string certificate_file;  ///< PEM; with key_file: TLS
   std::string key_file;
-  bool allow_plain_remote = false;  ///< listen beyond loopback without TLS
-  std::vector<Network> trusted_proxies;  ///< whose X-Forwarded-For is believed
+  /// What was read of the two files before this server; null: nothing.
+  std::shared_ptr<Certificate> certificate;
+  std::chrono::milliseconds certificate_period{1000};  ///< how often they are read again
+  bool allow_plain_remote = false;                     ///< listen beyond loopback without TLS
+  std::vector<Network> trusted_proxies;                ///< whose X-Forwarded-For is believed
   Limits limits;
   std::function<void(std::string_view what)> on_exception;
 };

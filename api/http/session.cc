@@ -345,7 +345,8 @@ void start_session(Shard& shard, SessionContext& context, Arrival arrival) {
   boost::system::error_code ec;
   arrival.socket.set_option(Tcp::no_delay(true), ec);
   if (context.tls != nullptr) {
-    spawn(shard, context, TlsStream(std::move(arrival.socket), *context.tls), arrival);
+    // The stream counts as a user of OpenSSL's context, which so outlives a renewal.
+    spawn(shard, context, TlsStream(std::move(arrival.socket), *context.tls->context()), arrival);
   } else {
     spawn(shard, context, std::move(arrival.socket), arrival);
   }

@@ -4,13 +4,13 @@
 // in their order). Beast and Asio's sockets stay within session.cc.
 
 #include <boost/asio/ip/tcp.hpp>
-#include <boost/asio/ssl/context.hpp>
 
 #include <functional>
 #include <memory>
 #include <string>
 #include <vector>
 
+#include "api/http/certificate.h"
 #include "api/http/limits.h"
 #include "api/http/seats.h"
 #include "api/http/service.h"
@@ -25,7 +25,7 @@ struct SessionContext {
   const Limits& limits;
   const std::vector<Network>& trusted_proxies;
   loop::FairShares& streams;
-  boost::asio::ssl::context* tls = nullptr;                 ///< null: plain HTTP
+  const Certificate* tls = nullptr;                         ///< null: plain HTTP
   std::function<void(std::string_view what)> on_exception;  ///< for the log
 };
 

@@ -37,7 +37,7 @@ void add_unless_set(http::Response& response, const char* header, const std::str
 std::string needed_for(const auth::Access& access) {
   std::string text;
   for (const auto role : {model::TOKEN_ROLE_VIEWER, model::TOKEN_ROLE_OPERATOR, model::TOKEN_ROLE_BILLING,
-                          model::TOKEN_ROLE_ADMIN, model::TOKEN_ROLE_SEARCHER}) {
+                          model::TOKEN_ROLE_ADMIN, model::TOKEN_ROLE_SEARCHER, model::TOKEN_ROLE_GATEWAY}) {
     if (access.roles.contains(role)) text.append(text.empty() ? "" : " or ").append(auth::name_of(role));
   }
   return text + (access.all_tenants ? " of all tenants" : "");

@@ -36,6 +36,9 @@ class SecretStore;
 class PastStates;
 }  // namespace esaas::store
 
+namespace esaas::gateway {
+class Table;
+}
 namespace esaas::ha {
 class Peers;
 }
@@ -78,8 +81,11 @@ struct Foundation {
   const model::CompanionCatalogue* companions = nullptr;  ///< null: there are no kinds
   const ha::Peers* peers = nullptr;                       ///< null: this controller is alone
   reports::Setup setup = {};
+  /// Adds what changes while the controller runs to a copy of `setup`; may be null. Any thread.
+  std::function<void(reports::Setup&)> update_setup = nullptr;
   std::shared_ptr<reports::FirewallTable> firewall = std::make_shared<reports::FirewallTable>();
-  SecretFiles* secret_files = nullptr;  ///< null: this controller launches nothing
+  SecretFiles* secret_files = nullptr;                 ///< null: this controller launches nothing
+  std::shared_ptr<gateway::Table> gateways = nullptr;  ///< null: none are configured
   std::shared_ptr<Shares> shares = std::make_shared<Shares>(limits);
   std::shared_ptr<PlannedCache> planned = std::make_shared<PlannedCache>();
 };

@@ -7,7 +7,7 @@ from typing import Any
 import yaml  # type: ignore[import]
 
 Schema = dict[str, Any]
-ROLES = {"V": "VIEWER", "O": "OPERATOR", "B": "BILLING", "A": "ADMIN", "S": "SEARCHER"}
+ROLES = {"V": "VIEWER", "O": "OPERATOR", "B": "BILLING", "A": "ADMIN", "S": "SEARCHER", "G": "GATEWAY"}
 STANDBY = {"copy": "kCopy", "leader": "kLeader", "own": "kOwn"}
 # They say how the server works, which is no part of the contract.
 INTERNAL = ("x-handler", "x-change", "x-sync", "x-standby", "x-resource")

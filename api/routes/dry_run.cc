@@ -14,6 +14,7 @@
 #include "core/model/rule_names.h"
 #include "reconcilers/fleet/preview/outlook.h"
 #include "reconcilers/fleet/preview/preview_json.h"
+#include "reconcilers/fleet/preview/write_block.h"
 
 namespace esaas::api {
 namespace {
@@ -29,8 +30,20 @@ struct PreviewedSteps {
   std::shared_ptr<const state::Cluster> before;
   Result<reconcile::Observation> seen = fail(ErrorCode::kUnavailable, "");
   Room room;
+  std::string direct_clients;
   std::vector<reconcile::Preview> previews;
 };
+
+asio::awaitable<std::string> look_for_direct_clients(const Call& call, const state::Cluster& cluster,
+                                                     const model::Request& request) {
+  std::string name = reconcile::cluster_with_direct_clients(cluster, request);
+  if (name.empty()) co_return "";
+  const auto used = find_cluster(call, name);
+  if (!used) co_return "";
+  reconcile::Questions questions = reconcile::questions_about_clients();
+  const auto seen = co_await look_at(call, std::move(name), std::move(questions));
+  co_return reconcile::direct_clients_outlook(cluster, **used, seen ? &*seen : nullptr);
+}
 
 asio::awaitable<Result<std::shared_ptr<PreviewedSteps>>> judge_steps(const Call& call, const loop::Preview& checked,
                                                                      std::vector<model::Request> later) {
@@ -53,10 +66,12 @@ asio::awaitable<Result<std::shared_ptr<PreviewedSteps>>> judge_steps(const Call&
     ESAAS_CO_TRY(steps->before, steps->is_queued ? find_cluster_to_be(call, name) : find_cluster(call, name));
     auto questions = reconcile::questions_for(*steps->before, steps->requests, tenant.get());
     if (questions) steps->seen = co_await look_at(call, std::move(name), std::move(*questions));
+    steps->direct_clients = co_await look_for_direct_clients(call, *steps->before, steps->requests.front());
   }
   if (std::ranges::any_of(steps->requests, reconcile::may_need_room))
     steps->room = co_await look_at_room(call, checked.cluster->tenant());
-  std::function<Result<void>()> judge = [steps, tenant, meter, now = call.foundation.now()] {
+  std::function<Result<void>()> judge = [steps, tenant, meter, now = call.foundation.now(),
+                                         deadline = call.foundation.setup.proxy_move_max] {
     steps->previews =
         reconcile::preview_each(steps->requests, {.cluster = steps->before.get(),
                                                   .is_queued = steps->is_queued,
@@ -66,7 +81,9 @@ asio::awaitable<Result<std::shared_ptr<PreviewedSteps>>> judge_steps(const Call&
                                                   .room = steps->room.offers.get(),
                                                   .why_no_room = steps->room.why_none,
                                                   .meter = meter.get(),
-                                                  .now = now});
+                                                  .direct_clients = steps->direct_clients,
+                                                  .now = now,
+                                                  .proxy_move_max = deadline});
     return Result<void>();
   };
   ESAAS_CO_CHECK(co_await call.foundation.reads.run<void>(call.exchange, std::move(judge)));

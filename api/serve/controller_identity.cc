@@ -3,6 +3,7 @@
 #include <string>
 #include <string_view>
 
+#include "reconcilers/runtime/gateway/secret.h"
 #include "store/digests/signer.h"
 #include "store/secrets/references.h"
 
@@ -31,7 +32,7 @@ Result<haproxy::Identity> ensure_controller_identity(store::SecretStore& secrets
 }
 
 bool is_of_the_controller(std::string_view secret_id) {
-  return secret_id == kIdentity || secret_id == store::kSigningKeySecret;
+  return secret_id == kIdentity || secret_id == store::kSigningKeySecret || secret_id == gateway::kSecretId;
 }
 
 }  // namespace esaas::api

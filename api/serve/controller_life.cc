@@ -16,6 +16,7 @@
 #include "api/serve/task_user.h"
 #include "core/events/event.pb.h"
 #include "core/model/ids.h"
+#include "reconcilers/runtime/gateway/secret.h"
 #include "reconcilers/runtime/logging/log.h"
 #include "reconcilers/runtime/monitor/fleet_monitor.h"
 #include "store/backup/backup_room.h"
@@ -142,6 +143,10 @@ Result<loop::HostConfig> ControllerLife::host_config(const state::FleetState& fl
   ESAAS_TRY(proxy_tls_, haproxy::client_context(identity));
   host.controller.settings.haproxy.controller_certificate = identity.certificate;
   host.proxy_tls = proxy_tls_.get();
+  if (config_.gateways.exist()) {
+    ESAAS_TRY(const auto secret, gateway::ensure_secret(*kept_secrets_));
+    host.gateway_key = secret.password;
+  }
   host.secrets = kept_secrets_;
   host.loads = &loads_;
   host.controller.load_patience = 3 * config_.monitoring.interval;

@@ -9,6 +9,7 @@
 #include "api/routes/monitoring/fleet_gauges.h"
 #include "api/serve/setup_findings.h"
 #include "api/serve/wiring.h"
+#include "reconcilers/runtime/gateway/table.h"
 #include "reconcilers/runtime/logging/log.h"
 #include "store/log/free_space.h"
 
@@ -16,6 +17,20 @@ namespace esaas::api {
 namespace {
 
 constexpr std::size_t kReadThreads = 2;
+
+void add_certificate_status(const http::Certificate& certificate, reports::Setup& setup) {
+  const http::Certificate::Status status = certificate.status();
+  setup.certificate_expires_at = status.expires_at;
+  if (status.problem.empty()) return;
+  setup.findings.push_back({"certificates", "", "The API still serves its former certificate: " + status.problem,
+                            "Replace the files of [http.tls]. No restart is needed."});
+}
+
+std::shared_ptr<gateway::Table> gateways_of(const HttpGround& ground) {
+  if (!ground.config.gateways.exist()) return nullptr;
+  return std::make_shared<gateway::Table>(
+      ground.config.gateways, std::chrono::seconds(ground.config.certificate_lifetime_s), ground.secrets, ground.now());
+}
 
 }  // namespace
 
@@ -40,6 +55,8 @@ Result<void> HttpSide::start() {
   if (!ground_.is_standby) add_leader_gauges();
   const PeerGround* peers = ground_.peers;
   if (peers != nullptr) add_peer_gauges(metrics_, peers->peers);
+  const auto certificate = peers != nullptr ? peers->certificate : std::make_shared<http::Certificate>();
+  const auto update_setup = [certificate](reports::Setup& setup) { add_certificate_status(*certificate, setup); };
   ApiService& service = service_.emplace(Foundation{.front = ground_.controller,
                                                     .log = read_log_,
                                                     .reads = reads_,
@@ -60,9 +77,12 @@ Result<void> HttpSide::start() {
                                                     .companions = ground_.config.companions.get(),
                                                     .peers = peers != nullptr ? &peers->peers : nullptr,
                                                     .setup = setup_of(ground_.config),
+                                                    .update_setup = update_setup,
                                                     .firewall = firewall_,
-                                                    .secret_files = ground_.secret_files});
+                                                    .secret_files = ground_.secret_files,
+                                                    .gateways = gateways_of(ground_)});
   http::ServerSettings settings = server_settings_of(ground_.config);
+  settings.certificate = certificate;
   settings.on_exception = [](std::string_view what) { log::error("request_failed", {{"why", std::string(what)}}); };
   http::Service* first = &service;
   if (peers != nullptr) {

@@ -7,6 +7,7 @@
 #include <string>
 
 #include "api/config/config.h"
+#include "api/http/certificate.h"
 #include "api/http/server.h"
 #include "api/routes/api_service.h"
 #include "api/routes/controllers/peer_service.h"
@@ -32,6 +33,8 @@ struct PeerGround {
   const ha::Peers& peers;
   ha::PeerLink& link;
   std::shared_ptr<const http::Listener> listener;
+  /// It outlives terms, so that broken files keep no standby from taking over.
+  std::shared_ptr<http::Certificate> certificate = std::make_shared<http::Certificate>();
 };
 
 /// All of it outlives the HttpSide.

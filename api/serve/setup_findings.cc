@@ -1,11 +1,6 @@
 #include "api/serve/setup_findings.h"
 
-#include <openssl/err.h>
-#include <openssl/pem.h>
-
 #include <algorithm>
-#include <ctime>
-#include <memory>
 
 #include "api/config/load.h"
 #include "api/serve/isolation.h"
@@ -14,16 +9,6 @@
 
 namespace esaas::api {
 namespace {
-
-std::optional<Time> expiry_of(const std::filesystem::path& certificate_file) {
-  const std::unique_ptr<BIO, decltype(&BIO_free)> file(BIO_new_file(certificate_file.c_str(), "r"), &BIO_free);
-  const std::unique_ptr<X509, decltype(&X509_free)> certificate(
-      file ? PEM_read_bio_X509(file.get(), nullptr, nullptr, nullptr) : nullptr, &X509_free);
-  ERR_clear_error();
-  std::tm end{};
-  if (!certificate || ASN1_TIME_to_tm(X509_get0_notAfter(certificate.get()), &end) != 1) return std::nullopt;
-  return Time{std::chrono::seconds{::timegm(&end)}};
-}
 
 bool names_an_image(const config::Config& config) {
   const auto is_of_an_image = [](const model::CompanionKind& kind) { return !kind.source.image.empty(); };
@@ -38,8 +23,10 @@ reports::Setup setup_of(const config::Config& config) {
   reports::Setup setup{.isolation = isolation_of(config)};
   setup.lacks_confinement = setup.isolation.confine != config.isolation.confine;
   setup.is_embedded = config.mesos.embedded;
+  setup.proxy_move_max = std::chrono::seconds(config.proxy_move_deadline_s);
+  setup.has_gateways = config.gateways.exist();
+  setup.platforms = config.platforms;
   setup.has_images = config.platforms.has_mesos && names_an_image(config);
-  setup.certificate_expires_at = expiry_of(config.http.certificate_file);
   for (const config::ArtifactConfig& artifact : config.artifacts) {
     if (artifact.security && can::kSecurity.contains(artifact.version)) setup.secured.insert(artifact.version);
   }

@@ -125,6 +125,8 @@ loop::HostConfig host_config_of(const config::Config& config, const MesosSecrets
   host.controller.settings.catalogue = catalogue_of(config);
   host.controller.settings.haproxy.program = config.haproxy_program;
   host.controller.settings.haproxy.image = config.haproxy_image;
+  host.controller.settings.proxy_move_max = std::chrono::seconds(config.proxy_move_deadline_s);
+  host.controller.settings.gateways = config.gateways;
   host.controller.settings.certificate_lifetime = std::chrono::seconds(config.certificate_lifetime_s);
   host.controller.settings.keep_for = std::chrono::seconds(config.keep_s);
   host.controller.settings.failover_lag_max = std::chrono::seconds(config.failover_lag_max_s);

@@ -2,8 +2,11 @@
 
 #include <arpa/inet.h>
 
+#include <algorithm>
 #include <charconv>
 #include <string>
+
+#include "core/base/text.h"
 
 namespace esaas {
 namespace {
@@ -48,6 +51,22 @@ bool Network::contains(std::string_view address) const {
     if (bit_of(bytes_, bit) != bit_of(one->bytes_, bit)) return false;
   }
   return true;
+}
+
+bool is_ip_address(std::string_view text) { return !text.contains('/') && Network::parse(text).has_value(); }
+
+bool is_dns_name(std::string_view text) {
+  constexpr std::size_t kNameMax = 253;
+  constexpr std::size_t kLabelMax = 63;
+  if (text.empty() || text.size() > kNameMax) return false;
+  return std::ranges::all_of(split(text, '.'), [](std::string_view label) {
+    return !label.empty() && label.size() <= kLabelMax && !label.starts_with('-') && !label.ends_with('-') &&
+           label.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789-") == std::string_view::npos;
+  });
+}
+
+std::string host_and_port(std::string_view host, unsigned port) {
+  return (host.contains(':') ? "[" + std::string(host) + "]" : std::string(host)) + ":" + std::to_string(port);
 }
 
 }  // namespace esaas

@@ -3,6 +3,7 @@
 
 #include <array>
 #include <optional>
+#include <string>
 #include <string_view>
 
 namespace esaas {
@@ -19,5 +20,11 @@ class Network {
   std::array<unsigned char, 16> bytes_{};  // as IPv6
   unsigned prefix_ = 0;
 };
+
+bool is_ip_address(std::string_view text);
+/// Labels of small letters, digits and dashes, as DNS limits them.
+bool is_dns_name(std::string_view text);
+/// "HOST:PORT", with an IPv6 address in brackets.
+std::string host_and_port(std::string_view host, unsigned port);
 
 }  // namespace esaas

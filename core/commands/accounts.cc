@@ -35,7 +35,7 @@ Result<model::Account> checked_account(const state::FleetState& state, model::Ac
   }
   std::set<std::pair<std::string, model::TokenRole>> grants;
   for (const model::Grant& grant : account.grants()) {
-    if (grant.role() == model::TOKEN_ROLE_UNSPECIFIED) {
+    if (grant.role() == model::TOKEN_ROLE_UNSPECIFIED || grant.role() == model::TOKEN_ROLE_GATEWAY) {
       return refuse("grants", "each grant needs a role: viewer, searcher, operator, billing or admin", "required");
     }
     if (!caller.tenant.empty() && grant.tenant() != caller.tenant) {

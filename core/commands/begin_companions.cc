@@ -7,6 +7,7 @@
 #include "core/commands/companions.h"
 #include "core/commands/validate.h"
 #include "core/events/event.pb.h"
+#include "core/model/rule_ids.h"
 
 namespace esaas::command {
 namespace {
@@ -27,6 +28,9 @@ model::ProxyAccess access_after(const model::ProxyAccess& before, const model::S
   std::ranges::sort(*access.mutable_users(), {}, [](const model::ProxyUser& user) { return user.name(); });
   std::ranges::sort(*access.mutable_limits()->mutable_users(), {}, [](const auto& limit) { return limit.user(); });
   if (access.limits().users().empty()) access.clear_limits();
+  if (!access.has_address()) *access.mutable_address() = before.address();
+  std::ranges::sort(*access.mutable_address()->mutable_names());
+  if (access.address().ByteSizeLong() == 0) access.clear_address();
   return access;
 }
 
@@ -102,7 +106,10 @@ Result<Events> begin(const state::Cluster& cluster, const std::string& id, const
       events.push_back(std::move(event));
     }
   }
-  if (events.size() > 1) return events;
+  // A rule is overridden for an operation, and an evacuation has none.
+  const bool keeps_old_address =
+      std::ranges::count(cluster.holds(), rule::kClientsUseItsAddress, &state::Hold::rule) > 0;
+  if (events.size() > 1 || keeps_old_address) return events;
   return refuse("count", "cluster " + cluster.name() + " already has these proxies", "changes_something");
 }
 

@@ -141,7 +141,7 @@ std::string what_stays_of_switch(const state::Operation& operation, const state:
                : "the cluster keeps following its source, deletions too, until `esaas cluster release " +
                      cluster.name() + " --detach`.";
   }
-  const bool is_blocked = !cluster.following().blocked().empty();
+  const bool is_blocked = !cluster.following().blocked().empty() && !state::has_own_blocks(cluster.following());
   return "the address stays with " + cluster.following().source() +
          (is_blocked ? "; its write block is being lifted." : ".");
 }

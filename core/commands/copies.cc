@@ -132,6 +132,11 @@ Result<void> check_follower(const state::Cluster& cluster, const model::Request&
     if (state::companion_of(cluster, request) != nullptr) return {};
     return unfit(fmt::format("{0} is released and only an address of {1}: change {1} instead", cluster.name(), source));
   }
+  // Its operation waits for the direct clients too, and can be told not to.
+  if (state::is_guarded(cluster.following()) && request.copy().standby() && request.copy().source() == source) {
+    if (!request.copy().failover() && !request.copy().has_lag_max_s() && request.copy().rate_max_mib() == 0) return {};
+    return unfit(follows + " and keeps its settings: leave out the failover and the limits");
+  }
   if (request.has_copy() || request.has_security()) return unfit(follows + ": switch to it or release it first");
   if (request.has_set_user() || request.has_remove_user() || request.has_restore_snapshot() || request.has_content()) {
     return unfit(follows + " and takes its users and indices from there");

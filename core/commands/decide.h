@@ -26,6 +26,7 @@
 
 namespace esaas::model {
 struct CompanionCatalogue;
+struct Gateways;
 struct RemoteCluster;
 }  // namespace esaas::model
 
@@ -424,6 +425,7 @@ struct Context {
   const state::Isolation* isolation = nullptr;                 ///< null: tenants may supply anything
   const std::vector<model::RemoteCluster>* remotes = nullptr;  ///< null: no URL may be copied
   const model::Platforms* platforms = nullptr;                 ///< null: Mesos alone
+  const model::Gateways* gateways = nullptr;                   ///< null: there are none
 };
 
 /// The events that the command leads to: payload, actor, tenant, cluster, operation id and cause are set; seq, times,

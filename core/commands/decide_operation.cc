@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/commands/addresses.h"
 #include "core/commands/admission.h"
 #include "core/commands/attribution.h"
 #include "core/commands/begin.h"
@@ -185,6 +186,7 @@ Result<Events> decide_settled(const state::FleetState& state, const SubmitOperat
   }
   ESAAS_CHECK(check_engine(cluster, command.request, context));
   ESAAS_CHECK(check_platform(cluster, command.request, context));
+  ESAAS_CHECK(check_address(state, cluster, command.request, context));
   ESAAS_CHECK(check_keystore(state, cluster, command.request));
   ESAAS_CHECK(check_supplies(state, cluster, command.request, context));
   ESAAS_CHECK(check_plugins(cluster, command.request, context));

@@ -6,6 +6,8 @@
 #include <charconv>
 
 #include "core/state/companions.h"
+#include "core/state/node_facts.h"
+#include "core/state/proxies.h"
 
 namespace esaas::command {
 namespace {
@@ -37,8 +39,10 @@ bool holds_operation(const state::Hold& hold, const state::Operation& operation,
   }
   if (names_another || hold.rule().starts_with("policy_")) return false;
   if (cluster.active_operation() != operation.id()) return false;
-  // Only its own operations, and those that stop everything, wait for a companion with a kind.
   const state::Node* node = state::find_node(cluster, hold.node());
+  if (node != nullptr && cluster.phase() == state::CLUSTER_PHASE_RUNNING && state::is_relieved_proxy(cluster, *node))
+    return operation.request().has_move() || (operation.request().has_proxies() && !state::is_out_of_sight(*node));
+  // Only its own operations, and those that stop everything, wait for a companion with a kind.
   const model::NodeGroup* group = node == nullptr ? nullptr : state::find_group(cluster.spec(), node->group());
   if (group == nullptr || !group->has_companion() || cluster.phase() != state::CLUSTER_PHASE_RUNNING) return true;
   return state::companion_of(cluster, operation.request()) == group;

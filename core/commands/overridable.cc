@@ -66,7 +66,7 @@ constexpr std::array kBinding{
 };
 
 // Each protects from a loss that an administrator may know not to be one, or accept.
-constexpr std::array<std::string_view, 27> kOverridable{
+constexpr std::array<std::string_view, 29> kOverridable{
     rule::kAnotherProxyServes,     rule::kClosedIndicesDoNotMove,   rule::kClusterIsNotRed,
     rule::kDataNodesBeforeMasters, rule::kDrainWaitsForShards,      rule::kHealthUnknown,
     rule::kKeepsLastStartedCopy,   rule::kKeepsQuorumOfMasters,     rule::kLeftNodeMayComeBack,
@@ -76,6 +76,7 @@ constexpr std::array<std::string_view, 27> kOverridable{
     rule::kShardsAreAssignedAgain, rule::kTooFewNodesForReplicas,   rule::kTooLittleDiskForShards,
     rule::kVoteIsHandedOver,       rule::kWaitsAfterFailure,        rule::kWaitsForRehearsal,
     rule::kRehearsalWaitsForRoom,  rule::kWaitsForRecoveryGuard,    rule::kWaitsForWritesToEnd,
+    rule::kClientsUseItsAddress,   rule::kDirectClientsAreSeen,
 };
 
 }  // namespace

@@ -36,6 +36,22 @@ Result<void> validate_limits(const model::ProxyLimits& limits, const std::string
   return {};
 }
 
+Result<void> validate_address(const model::AddressOptions& address, const std::string& field) {
+  constexpr int kNamesMax = 16;
+  constexpr std::uint64_t kTimeoutSecondsMax = 3600;
+  if (address.names_size() > kNamesMax)
+    return refuse(field + ".names", "has too many entries; the maximum is " + std::to_string(kNamesMax), "names_max");
+  std::set<std::string_view> seen;
+  for (int i = 0; i < address.names_size(); ++i) {
+    const std::string& name = address.names(i);
+    const std::string one = field + ".names[" + std::to_string(i) + "]";
+    if (!is_dns_name(name) && !is_ip_address(name))
+      return refuse(one, "\"" + name + "\" must be a DNS name in small letters, or an IP address", "host_name");
+    if (!seen.insert(name).second) return refuse(one, "\"" + name + "\" is given twice", "unique");
+  }
+  return in_range(address.request_timeout_s(), 0, kTimeoutSecondsMax, field + ".request_timeout_s");
+}
+
 }  // namespace
 
 Result<void> validate_access(const model::ProxyAccess& access, const std::string& field) {
@@ -60,6 +76,7 @@ Result<void> validate_access(const model::ProxyAccess& access, const std::string
     return refuse(field + ".allowed[" + std::to_string(i) + "]",
                   "\"" + access.allowed(i) + "\" must be a network in CIDR notation, such as 10.0.0.0/8", "cidr");
   }
+  ESAAS_CHECK(validate_address(access.address(), field + ".address"));
   return validate_limits(access.limits(), field + ".limits");
 }
 

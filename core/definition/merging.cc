@@ -23,7 +23,8 @@ constexpr auto kWhole =
 /// A heading whose lines were deleted is null. It must not take away the cluster's address, or a protection.
 constexpr auto kKeptIfNull = std::to_array<std::string_view>(
     {"is_protected", "is_suspended", "spec", "spec.node_groups", "spec.plugins", "spec.policies", "proxies",
-     "proxies.access", "proxies.access.users", "proxies.access.allowed", "kibana", "content", "users", "windows"});
+     "proxies.access", "proxies.access.users", "proxies.access.allowed", "proxies.access.address", "kibana", "content",
+     "users", "windows"});
 
 json::value overlaid(const json::value& now, const json::value& wanted, const std::string& path);
 

@@ -60,6 +60,7 @@ std::string access_changes(model::ProxyAccess now, model::ProxyAccess wanted) {
   for (model::ProxyAccess* access : {&now, &wanted}) {
     std::ranges::sort(*access->mutable_allowed());
     access->clear_users();
+    std::ranges::sort(*access->mutable_address()->mutable_names());
     std::ranges::sort(*access->mutable_limits()->mutable_users(), {}, &model::UserLimit::user);
   }
   append(text, differences(now, wanted));
@@ -93,6 +94,7 @@ Result<void> compare_proxies(Comparison& comparison) {
     what += (what.empty() ? "changed: " : "; ") + of_access;
     *request.mutable_access() = access;
     *request.mutable_limits() = access.limits();
+    if (comparison.now.proxies().access().has_address()) request.mutable_access()->mutable_address();
   }
   if (!what.empty()) *comparison.add("proxies are " + what, "proxies").mutable_proxies() = std::move(request);
   return {};

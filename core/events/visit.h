@@ -106,6 +106,7 @@ void visit(const Event& event, Visitor&& visitor) {
       return std::forward<Visitor>(visitor)(event.elasticsearch_request_answered());
     case Event::kProxyAccessChanged: return std::forward<Visitor>(visitor)(event.proxy_access_changed());
     case Event::kServersIntended: return std::forward<Visitor>(visitor)(event.servers_intended());
+    case Event::kAddressAssigned: return std::forward<Visitor>(visitor)(event.address_assigned());
     case Event::kServersApplied: return std::forward<Visitor>(visitor)(event.servers_applied());
     case Event::kPolicyRunBegan: return std::forward<Visitor>(visitor)(event.policy_run_began());
     case Event::kPolicyRunFinished: return std::forward<Visitor>(visitor)(event.policy_run_finished());

@@ -65,6 +65,10 @@ inline constexpr Engines kSecurityByDefault{since({8}), since({2})};
 inline constexpr Engines kPaidSecurity{{{7}, {7, 1}}};
 /// Security comes as a plugin with an API of its own.
 inline constexpr Engines kSecurityPlugin{{}, kAllVersions};
+/// Its Python client calls the option `basic_auth`, not `http_auth`.
+inline constexpr Engines kPythonBasicAuth{since({8})};
+/// Java programs commonly use the transport port.
+inline constexpr Engines kTransportClients{before({7})};
 /// It reads the cluster state of a build with X-Pack.
 inline constexpr Engines kFollowXPack{kAllVersions};
 /// Its Log4j has neither a property nor a pattern that turns lookups off.

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/base/contains.h"
+#include "core/base/hash.h"
 
 namespace esaas::model {
 
@@ -32,6 +33,20 @@ bool Platforms::reach_each_other(std::string_view one, std::string_view other) c
 
 std::string agent_id_on(std::string_view platform, std::string_view machine) {
   return std::string(machine) + "@" + std::string(platform);
+}
+
+std::string short_digest(std::string_view text) { return to_hex(to_bytes(blake2b_256(text)).substr(0, 6)); }
+
+std::string label_with_digest(std::string stem, std::string_view of) {
+  constexpr std::size_t kStemMax = 50;  // of 63 characters
+  stem.resize(std::min(stem.size(), kStemMax));
+  std::ranges::replace(stem, '.', '-');
+  return stem + "-" + short_digest(of);
+}
+
+std::string namespace_of(std::string_view prefix, std::string_view tenant) {
+  std::string name = std::string(prefix) + "-" + std::string(tenant);
+  return tenant.contains('.') ? label_with_digest(std::move(name), tenant) : name;
 }
 
 void set_platform(ClusterSpec& spec, std::string_view name) {

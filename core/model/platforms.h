@@ -18,6 +18,7 @@ struct ScheduledPlatform {
   std::string name;
   bool has_snapshot_folder = false;       ///< nodes of a tenant share a file system there
   std::vector<std::string> reaches = {};  ///< platforms whose nodes and its own can connect to each other
+  std::string namespace_prefix = "esaas";
 };
 
 struct Platforms {
@@ -45,6 +46,13 @@ inline std::string_view platform_of(const ClusterSpec& spec) { return spec.has_p
 inline bool is_scheduled(std::string_view agent_id) { return agent_id.contains('@'); }
 inline bool is_scheduled(const Place& place) { return is_scheduled(place.agent_id()); }
 inline bool has_machine(const Place& place) { return !place.agent_id().starts_with('@'); }
+
+/// Twelve hexadecimal digits.
+std::string short_digest(std::string_view text);
+/// A DNS label: as much of the stem as fits, and a digest of `of`.
+std::string label_with_digest(std::string stem, std::string_view of);
+/// Of a tenant on a scheduled platform. `tenant` is state::unshared_tenant_name.
+std::string namespace_of(std::string_view prefix, std::string_view tenant);
 
 /// Mesos is stored as the absence of a name, as in logs from before there were platforms.
 void set_platform(ClusterSpec& spec, std::string_view name);

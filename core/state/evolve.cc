@@ -7,6 +7,7 @@
 #include "core/base/assert.h"
 #include "core/events/visit.h"
 #include "core/model/mesos_operation_state.h"
+#include "core/state/addresses.h"
 #include "core/state/campaigns.h"
 #include "core/state/contents.h"
 #include "core/state/evolve_agents.h"

@@ -136,6 +136,8 @@ void apply(Cluster& cluster, const event::FullRestartEnded&, const event::Event&
 void apply(Cluster& cluster, const event::ServersIntended& payload, const event::Event& event) {
   *cluster.mutable_servers() = payload.servers();
   cluster.set_servers_seq(event.seq());
+  cluster.clear_defers_bulks();
+  if (payload.defers_bulks()) cluster.set_defers_bulks(true);
 }
 
 void apply(Cluster& cluster, const event::ElasticsearchRequestIntended& payload, const event::Event& event) {

@@ -2,9 +2,9 @@
 
 #include <algorithm>
 #include <ranges>
-#include <set>
 
 #include "core/events/event.pb.h"
+#include "core/model/address.h"
 #include "core/model/remote_cluster.h"
 
 namespace esaas::state {
@@ -45,12 +45,27 @@ bool is_first_copy(const model::Following& following) {
   return following.stage() == model::COPY_STAGE_COPYING && !following.has_lost_writes();
 }
 
+bool is_guarded(const model::Following& following) {
+  return following.stage() == model::COPY_STAGE_COPYING && !following.blocked().empty();
+}
+
+bool has_own_blocks(const model::Following& following) {
+  return following.stage() == model::COPY_STAGE_RESCUING || is_guarded(following);
+}
+
 const model::Following* following_to_resume(const Cluster& cluster) {
   const model::Following& followed = cluster.deleted().followed();
   return cluster.deleted().has_followed() && !is_first_copy(followed) ? &followed : nullptr;
 }
 
 bool is_released(const Cluster& cluster) { return cluster.following().stage() == model::COPY_STAGE_RELEASED; }
+
+void add_companion_hosts(const Cluster& cluster, std::set<std::string>& hosts) {
+  for (const Node& node : cluster.nodes()) {
+    const model::NodeGroup* group = find_group(cluster.spec(), node.group());
+    if (group != nullptr && is_companion(*group) && node.has_place()) hosts.insert(model::address_of(node.place()));
+  }
+}
 
 bool shall_run(const Cluster& cluster, const Node& node) {
   if (cluster.phase() == CLUSTER_PHASE_RUNNING) return true;

@@ -1,6 +1,8 @@
 #pragma once
 // Clusters that follow another one (decision 0039): what the state says of them, and how events change it. Pure.
 
+#include <set>
+#include <string>
 #include <string_view>
 #include <vector>
 
@@ -26,10 +28,17 @@ std::vector<const Cluster*> followers_of(const FleetState& state, const Cluster&
 std::vector<const Cluster*> deleted_followers_of(const FleetState& state, const Cluster& cluster);
 /// It has never had all of its source's data. A former source has that of before the switch.
 bool is_first_copy(const model::Following& following);
+/// A former source after its rescue, which catches up only when no client is seen to use its nodes.
+bool is_guarded(const model::Following& following);
+/// The indices of `blocked` are the follower's own, and not those of its source.
+bool has_own_blocks(const model::Following& following);
 /// What an undelete would resume, or null. A first copy ends with its operation.
 const model::Following* following_to_resume(const Cluster& cluster);
 /// Only its address is left.
 bool is_released(const Cluster& cluster);
+
+/// Where its proxies and companions run.
+void add_companion_hosts(const Cluster& cluster, std::set<std::string>& hosts);
 
 /// The node is to run: its cluster does, or it is a proxy of a suspended follower, whose address leads to the source.
 bool shall_run(const Cluster& cluster, const Node& node);

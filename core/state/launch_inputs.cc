@@ -63,6 +63,7 @@ model::LaunchInputs wanted_inputs(const Cluster& cluster, const Node& node) {
   if (cluster.spec().security()) inputs.set_secure(true);
   if (cluster.has_authority_steps()) inputs.set_authority_steps(cluster.authority_steps());
   if (is_proxy(wanted.group) && needs_newer_proxy(cluster.spec())) inputs.set_can_limit(true);
+  if (is_proxy(wanted.group) && cluster.spec().access().has_address()) inputs.set_serves_gateways(true);
   if (!is_companion(wanted.group) && has_node_files(cluster.spec())) {
     inputs.set_files_seq(cluster.files_seq());
     if (cluster.spec().has_keystore()) *inputs.mutable_keystore() = cluster.spec().keystore();
@@ -78,6 +79,7 @@ bool runs_as_wanted(const Cluster& cluster, const Node& node) {
   const model::LaunchInputs& inputs = node.task().inputs();
   if (wanted.group.has_companion() && !is_same_definition(inputs.definition(), wanted.group)) return false;
   if (is_proxy(wanted.group) && needs_newer_proxy(cluster.spec()) && !inputs.can_limit()) return false;
+  if (is_proxy(wanted.group) && cluster.spec().access().has_address() && !inputs.serves_gateways()) return false;
   if (!is_companion(wanted.group) && !can_fetch_files(cluster.spec(), inputs)) return false;
   return inputs.version() == wanted.version && inputs.restart_seq() == wanted.restart_seq &&
          inputs.secure() == cluster.spec().security() &&

@@ -23,8 +23,11 @@ struct Options {
   bool limits_cpu = true;
   Labels node_selector = {};
   std::vector<std::string> tolerations = {};  ///< keys of taints
-  bool has_load_balancers = false;
+  bool has_cluster_load_balancers = false;
+  Labels cluster_service_annotations = {};
+  bool has_load_balancers = false;  ///< for places
   Labels service_annotations = {};
+  std::vector<std::string> pod_networks = {"10.0.0.0/8", "100.64.0.0/10", "172.16.0.0/12", "192.168.0.0/16"};
   std::string controller_namespace = {};
   std::vector<std::string> admitted_networks = {};
   std::vector<std::string> reaches = {};

@@ -47,7 +47,8 @@ void ChangedObjects::note(const event::Event& event, const state::FleetState& st
   if (!event.cluster().empty()) clusters_.insert(event.cluster());
   if (event.has_cluster_created()) clusters_.insert(event.cluster_created().name());
   if (const std::string* id = operation_changed_by(event)) operations_.insert(*id);
-  if (event.cluster().empty() || event.has_orphan_release_intended() || changes_a_campaign(event, state.head))
+  if (event.cluster().empty() || event.has_orphan_release_intended() || event.has_address_assigned() ||
+      changes_a_campaign(event, state.head))
     head_ = true;
   if (!store::sets_clock(event)) return;
   // The moments of all of them have moved.

@@ -44,7 +44,8 @@ command::Context Controller::context_of(const command::Caller& caller, Time now)
           .companions = options_.settings.companions.get(),
           .isolation = &options_.settings.isolation,
           .remotes = &options_.settings.remotes,
-          .platforms = &options_.settings.platforms};
+          .platforms = &options_.settings.platforms,
+          .gateways = &options_.settings.gateways};
 }
 
 Result<std::vector<event::Event>> Controller::decide(const Submission& submission, Time now,

@@ -35,10 +35,13 @@ struct CompanionAddress {
   std::string task_id;
   std::string host;
   std::uint32_t port = 0;
-  std::string hostname = {};      ///< of its agent
-  std::string keys = {};          ///< state::keys_of of a secure proxy
-  std::string servers_keys = {};  ///< and of the cluster that it sends requests to
-  bool may_make_keys = false;     ///< no node trusts an authority of its cluster yet
+  std::string hostname = {};                      ///< of its agent
+  std::string keys = {};                          ///< state::keys_of of a secure proxy
+  std::vector<std::string> names = {};            ///< further ones for its certificate
+  std::vector<std::string> peers = {};            ///< the cluster's proxies, as HOST:PORT
+  std::vector<std::uint32_t> gateway_ports = {};  ///< of the addresses that may lead to it
+  std::string servers_keys = {};                  ///< and of the cluster that it sends requests to
+  bool may_make_keys = false;                     ///< no node trusts an authority of its cluster yet
 };
 
 /// The work of one stage of a follower.

@@ -129,6 +129,7 @@ Passing passing_of_last_copy(const View& view, const Node& node) {
 }
 
 Before step_to_grow(const View& view, const Node& node) {
+  if (view.is_proxy(node) && is_joined(node)) return Before::kCompanionStop;
   if (view.is_companion(node)) return Before::kHarmlessStop;  // one node of a cluster grows at a time anyway
   return is_red_and_full(view, node) ? Before::kRescue : Before::kGrowth;
 }

@@ -5,6 +5,7 @@
 #include "core/base/contains.h"
 #include "reconcilers/before7/recovery_guard.h"
 #include "reconcilers/nodes/outsiders.h"
+#include "reconcilers/nodes/proxies/old_address.h"
 #include "reconcilers/nodes/proxies/shielding.h"
 #include "reconcilers/nodes/rules/node_rules.h"
 #include "reconcilers/nodes/rules/operation_rules.h"
@@ -136,8 +137,11 @@ void reconcile_leaving(const View& view, Draft& draft) {
   // The view does not show what these have done.
   if (draft.has_action(action::kKeepNodes) || draft.has_action(action::kGiveUpLostPlace)) return;
   for (const Node& node : view.cluster().nodes()) {
-    if (!node.removing() || !has_place(node)) continue;
-    if (view.is_paused()) return hold_paused(view, draft);
+    if (!node.removing() || !has_place(node) || stays_for_its_clients(view, draft, node)) continue;
+    if (view.is_paused()) {
+      hold_paused(view, draft);
+      continue;
+    }
     switch (phase_of(node)) {
       case NodePhase::kLeaving:
       case NodePhase::kDrained: leave(view, draft, node); break;

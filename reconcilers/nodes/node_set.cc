@@ -8,9 +8,12 @@
 #include "core/model/ids.h"
 #include "core/state/companions.h"
 #include "core/state/fleet_state.h"
+#include "core/state/proxies.h"
 #include "core/state/removals.h"
 #include "reconcilers/nodes/growth.h"
 #include "reconcilers/nodes/placement/placement.h"
+#include "reconcilers/nodes/proxies/old_address.h"
+#include "reconcilers/nodes/proxies/stand_ins.h"
 #include "reconcilers/nodes/recovery.h"
 #include "reconcilers/nodes/rules/calendar_rules.h"
 #include "reconcilers/nodes/rules/node_rules.h"
@@ -32,13 +35,6 @@ event::Event node_added(std::string name, const model::NodeGroup& group, const s
   payload.set_group(group.name());
   *payload.mutable_resources() = group.resources();
   payload.set_replaces(replaces);
-  return event;
-}
-
-event::Event removal_began(const Node& node, std::string why) {
-  event::Event event;
-  event.mutable_node_removal_began()->set_node(node.name());
-  event.mutable_node_removal_began()->set_why(std::move(why));
   return event;
 }
 
@@ -82,14 +78,16 @@ bool awaits_successors(const state::Cluster& cluster, const model::NodeGroup& re
 
 /// False: all have to stay for now. A removal also begins when the addition before it is stuck, and must not shrink the
 /// cluster to its last master then. The hold of the missing node says what to do.
-bool let_surplus_go(const state::Cluster& cluster, const model::NodeGroup& group, std::uint32_t surplus, Draft& draft) {
+bool let_surplus_go(const View& view, const model::NodeGroup& group, std::uint32_t surplus, Draft& draft) {
+  const state::Cluster& cluster = view.cluster();
   const bool members_stay = group.removed() && awaits_successors(cluster, group);
   std::vector<event::Event> events;
   for (const Node* node : first_to_leave(cluster, group, surplus)) {
     if (members_stay && node->ever_joined()) continue;
     const bool is_released = state::is_proxy(group) && state::is_elsewhere(cluster, *node);
-    events.push_back(removal_began(*node, is_released ? "The proxies on other platforms are released."
-                                                      : "Group " + group.name() + " is being scaled down."));
+    events.push_back(removal_of(view, *node,
+                                is_released ? "The proxies on other platforms are released."
+                                            : "Group " + group.name() + " is being scaled down."));
   }
   if (events.empty()) return false;
   draft.act(action::kRemoveNodes, std::move(events));
@@ -133,25 +131,25 @@ bool finish_replacements(const View& view, Draft& draft) {
   for (const Node& node : cluster.nodes()) {
     if (node.removing() || node.replaces().empty()) continue;
     const Node* old = replaced_by(cluster, node);
-    if (old == nullptr) continue;
+    if (old == nullptr || keeps_its_stand_in(view, draft, *old)) continue;
     const model::NodeGroup* group = state::find_group(cluster.spec(), node.group());
     if (node.attempt() == 0 && is_stopped_by_drain(view, *old) && !may_be_needed_as_voter(view, node, *old)) {
       draft.act(action::kRemoveNodes,
-                removal_began(node, old->name() + " has stopped and is itself being recreated on another agent."));
+                removal_of(view, node, old->name() + " has stopped and is itself being recreated on another agent."));
       return true;
     }
     const bool may_stay = reason_to_move(view, draft, *old) == nullptr;
     if (may_stay && group != nullptr && !state::needs_replacement(cluster, *group, *old)) {
       draft.act(action::kRemoveNodes,
-                removal_began(node, old->name() + " may stay as it is: no replacement is needed."));
+                removal_of(view, node, old->name() + " may stay as it is: no replacement is needed."));
     } else if (view.has_kind(node) && !equal(node.resources(), group->resources())) {
-      draft.act(action::kRemoveNodes, removal_began(node, "Another size is wanted now."));
+      draft.act(action::kRemoveNodes, removal_of(view, node, "Another size is wanted now."));
     } else if (!is_joined(node)) {
       draft.check_soon();
       hold_stranger_on_platform(view, draft, node, *old);
       if (view.has_kind(node)) continue;  // a broken companion delays no other group
     } else if (view.is_companion(*old) || is_allowed(Before::kReplacement, view, draft, *old)) {
-      draft.act(action::kRemoveNodes, removal_began(*old, node.name() + " replaces it."));
+      draft.act(action::kRemoveNodes, removal_of(view, *old, node.name() + " replaces it."));
     }
     return true;
   }
@@ -204,6 +202,8 @@ bool begin_move(const View& view, Draft& draft, const Node& node, int index, con
 bool is_busy(const View& view, const Node& node) {
   // The restart of a companion with a broken definition never ends, and only its own operations wait for it.
   if (node.has_growth() || (node.has_restart() && !view.has_kind(node))) return true;
+  // A proxy may stay for its clients, or be out of sight, for long.
+  if (view.is_proxy(node) && may_run(node)) return false;
   return node.removing() && !(is_stopped(node) && is_left(view, node.place().agent_id()));
 }
 
@@ -211,6 +211,30 @@ bool awaits_replacement(const state::Cluster& cluster, const model::NodeGroup& g
   return group.has_companion() && std::ranges::any_of(cluster.nodes(), [&](const Node& node) {
            return node.group() == group.name() && replaced_by(cluster, node) != nullptr;
          });
+}
+
+/// One that has a stand-in, or is one.
+bool is_paired_proxy(const View& view, const Node& node) {
+  return view.is_proxy(node) &&
+         (replaced_by(view.cluster(), node) != nullptr || state::successor_of(view.cluster(), node) != nullptr);
+}
+
+/// It keeps an agent, which may be the only spare one. A replacement without a place would hold up all other nodes.
+bool has_leaving_proxy(const View& view) {
+  return std::ranges::any_of(view.cluster().nodes(), [&](const Node& node) {
+    return view.is_proxy(node) && node.removing() && !is_out_of_sight(node) && may_run(node);
+  });
+}
+
+/// True when a proxy was added or removed.
+bool reconcile_stand_ins(const View& view, Draft& draft) {
+  const Node* lacking = tend_stand_ins(view, draft);
+  if (draft.has_action(action::kRemoveNodes)) return true;
+  if (lacking == nullptr) return false;
+  const auto& groups = view.cluster().spec().node_groups();
+  const auto index = std::ranges::find(groups, lacking->group(), &model::NodeGroup::name) - groups.begin();
+  add_replacement(view.cluster(), static_cast<int>(index), *lacking, draft);
+  return true;
 }
 
 /// A companion keeps no data, so one that a drain has stopped does not wait for its turn behind nodes that do.
@@ -231,7 +255,7 @@ bool move_stopped_companion(const View& view, Draft& draft) {
 bool release_former_proxy(const View& view, Draft& draft) {
   for (const Node& node : view.cluster().nodes()) {
     if (!state::is_former_proxy(view.cluster(), node) || reason_to_move(view, draft, node) == nullptr) continue;
-    draft.act(action::kRemoveNodes, removal_began(node, "It is a former proxy, and its agent is being evacuated."));
+    draft.act(action::kRemoveNodes, removal_of(view, node, "It is a former proxy, and its agent is being evacuated."));
     return true;
   }
   return false;
@@ -249,10 +273,11 @@ void begin_resize(const View& view, Draft& draft) {
     for (int index = 0; index < cluster.spec().node_groups_size(); ++index) {
       const model::NodeGroup& group = cluster.spec().node_groups(index);
       if (group.name() != node.group() || node.removing() || awaits_replacement(cluster, group)) continue;
+      if (is_paired_proxy(view, node)) continue;
       const state::Evacuation* evacuation = reason_to_move(view, draft, node);
       if (evacuation != nullptr && begin_move(view, draft, node, index, *evacuation)) return;
       if (evacuation != nullptr || !state::needs_replacement(cluster, group, node)) continue;
-      if (step_waits_for_calendar(view, draft)) continue;
+      if ((view.is_proxy(node) && has_leaving_proxy(view)) || step_waits_for_calendar(view, draft)) continue;
       const bool could_stay = !state::is_elsewhere(cluster, node) && !equal(node.resources(), group.resources());
       if (!could_stay || !begin_growth(view, draft, node, group)) add_replacement(cluster, index, node, draft);
       return;
@@ -289,6 +314,7 @@ bool resize_empty_nodes(const View& view, Draft& draft) {
 
 void reconcile_node_set(const View& view, Draft& draft) {
   if (draft.has_action(action::kWithdrawPlace) || release_former_proxy(view, draft)) return;
+  if (reconcile_stand_ins(view, draft)) return;
   if (!view.is_paused() && move_stopped_companion(view, draft)) return;
   const state::Cluster& cluster = view.cluster();
   bool settled = true;
@@ -301,7 +327,7 @@ void reconcile_node_set(const View& view, Draft& draft) {
       hold_paused(view, draft);
     } else if (present < group.count()) {
       add_missing(cluster, index, group.count() - present, draft);
-    } else if (!let_surplus_go(cluster, group, present - group.count(), draft)) {
+    } else if (!let_surplus_go(view, group, present - group.count(), draft)) {
       continue;
     }
     settled = false;

@@ -23,15 +23,17 @@ namespace {
 using state::Node;
 
 void hold_out_of_sight(const View& view, Draft& draft, const Node& node) {
-  draft.hold(
-      rule::kWaitsForUnreachableTask, node.name(),
-      {"Agent " + node.place().hostname() +
-           " is unreachable. Its task may still be running, so the node is not started elsewhere. If the machine never "
-           "comes back, give it up: esaas agent lost " +
-           node.place().agent_id(),
-       {figure("state", std::string(model::name_of(node.task().state()))),
-        figure("since_at_us", static_cast<std::uint64_t>(node.task().state_since_at_us()))}},
-      view.now() + std::chrono::minutes{1});
+  const std::string meanwhile = !view.is_proxy(node) || !state::shall_run(view.cluster(), node)
+                                    ? "Its task may still be running, so the node is not started elsewhere."
+                                : node.removing()
+                                    ? "The proxy may still be running, and is stopped when the agent is back."
+                                    : "Another proxy serves in its place if an agent has room.";
+  draft.hold(rule::kWaitsForUnreachableTask, node.name(),
+             {"Agent " + node.place().hostname() + " is unreachable. " + meanwhile +
+                  " If the machine never comes back, give it up: esaas agent lost " + node.place().agent_id(),
+              {figure("state", std::string(model::name_of(node.task().state()))),
+               figure("since_at_us", static_cast<std::uint64_t>(node.task().state_since_at_us()))}},
+             view.now() + std::chrono::minutes{1});
 }
 
 /// Nothing that only this node had can be needed any more.

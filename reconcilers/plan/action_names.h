@@ -6,6 +6,7 @@ namespace esaas::action {
 inline constexpr char kAddNodes[] = "add_nodes";
 inline constexpr char kAddReplacement[] = "add_replacement";
 inline constexpr char kAskElasticsearch[] = "ask_elasticsearch";
+inline constexpr char kAssignAddress[] = "assign_address";
 inline constexpr char kBeginDrain[] = "begin_drain";
 inline constexpr char kBeginFullRestart[] = "begin_full_restart";
 inline constexpr char kBeginPolicyRun[] = "begin_policy_run";

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -18,6 +19,21 @@ enum class CopyTask : std::uint8_t {
   kStage,   ///< the work of the follower's stage
   kRecall,  ///< no pass: the follower is asked when it was last complete
   kMark,    ///< no rescue yet: the source is marked as the one that leads
+  kGuard,   ///< no pass yet: the former source keeps or lifts its write block
+};
+
+struct GuardOrder {
+  bool is_overridden = false;            ///< the block is lifted whoever is seen
+  bool was_written_to = false;           ///< a pass has found writes of clients
+  std::int64_t routines = 0;             ///< of each node, that connect to it every few seconds
+  std::set<std::string> own_hosts = {};  ///< of proxies and companions
+};
+
+/// What a former source has shown of clients that use its nodes, since its watch began.
+struct DirectClients {
+  bool are_seen = false;
+  std::int64_t connections = 0;      ///< the most that were open at once
+  std::set<std::string> names = {};  ///< where the engine tells them
 };
 
 struct CopyOrder {
@@ -29,13 +45,14 @@ struct CopyOrder {
   std::string restore_for = {};                       ///< the operation that asks for that
   std::vector<std::string> tiers = {};                ///< that the follower has nodes of
   std::shared_ptr<copy::Meter> meter = {};            ///< added by the loop; a plan leaves it null
+  GuardOrder guard = {};
 };
 
 struct CopyResult {
   std::uint64_t documents = 0;
   std::uint64_t queries = 0;  ///< that were compared
   std::uint64_t lost_writes = 0;
-  std::vector<std::string> writable = {};  ///< indices of the source
+  std::vector<std::string> writable = {};  ///< indices of the source; after a switch, of the former source
   std::vector<std::string> notes = {};
   std::vector<std::string> differences = {};
   std::string source_uuid = {};
@@ -47,7 +64,8 @@ struct CopyResult {
   std::optional<Result<void>> restored = {};
   std::string restored_for = {};
   std::optional<Time> recalled = {};
-  std::uint64_t changes = 0;  ///< documents that the pass wrote or deleted
+  std::uint64_t changes = 0;                         ///< documents that the pass wrote or deleted
+  std::optional<DirectClients> direct_clients = {};  ///< of a kGuard that has not lifted the block
 };
 
 /// A sample of the first copy that is running.

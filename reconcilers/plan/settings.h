@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "core/base/time.h"
+#include "core/model/gateways.h"
 #include "core/model/platforms.h"
 #include "core/model/remote_cluster.h"
 #include "core/state/isolation.h"
@@ -63,6 +64,8 @@ struct Settings {
   Duration keep_for = std::chrono::days{3};
   /// A standby with more lag does not take over by itself, unless it has a limit of its own.
   Duration failover_lag_max = std::chrono::minutes{1};
+  /// How long a proxy that has to move stays for the clients that use its old address.
+  Duration proxy_move_max = std::chrono::minutes{15};
   /// The versions of Elasticsearch that can be launched.
   es::Catalogue catalogue;
   /// How proxies are started, and the versions of Kibana.
@@ -73,6 +76,7 @@ struct Settings {
   state::Isolation isolation = {};
   std::vector<model::RemoteCluster> remotes = {};
   model::Platforms platforms = {};
+  model::Gateways gateways = {};
 };
 
 }  // namespace esaas::reconcile

@@ -559,7 +559,12 @@ std::string say(const event::TenantRetentionSet& e) {
 }
 std::string say(const event::FollowerAdded& e) { return "Cluster " + e.follower() + " became a follower."; }
 std::string say(const event::ProxyAccessChanged&) { return "Access to the cluster through its proxies was changed."; }
+std::string say(const event::AddressAssigned& e) {
+  if (e.address().inherited()) return "It took over the address of the deleted cluster " + e.address().name() + ".";
+  return "The gateways serve it on port " + to_string(e.address().port()) + ".";
+}
 std::string say(const event::ServersIntended& e) {
+  if (e.defers_bulks()) return "The proxies should ask clients to repeat their bulk requests after the switch.";
   return "The proxies should send requests to " + count(static_cast<std::uint32_t>(e.servers_size()), "server") + ".";
 }
 std::string say(const event::ServersApplied& e) {

@@ -332,6 +332,7 @@ Result<Request> inverse_of_proxies(const Changes& all, const state::Cluster& clu
       ESAAS_TRY(*proxies.mutable_access(), access_before(*change.access_before, cluster.spec().access()));
       if (cluster.spec().access().has_limits()) *proxies.mutable_limits() = proxies.access().limits();
       const bool same = proxies.access().SerializeAsString() == cluster.spec().access().SerializeAsString();
+      if (cluster.spec().access().has_address()) proxies.mutable_access()->mutable_address();
       if (same && all.size() == 1)
         return refuse("only passwords were changed, and the previous ones are erased", "has_an_inverse");
     }

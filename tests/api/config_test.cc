@@ -61,6 +61,18 @@ TEST(Config, MesosStaysTheDefaultBesideKubernetesAndMayBeLeftOut) {
     EXPECT_TRUE(mistakes.contains(words)) << mistakes;
 }
 
+TEST(Config, TheBalancersOfClustersAndOfNodesHaveKeysOfTheirOwn) {
+  const std::string table = "data_dir = 'd'\n[[kubernetes]]\nkubeconfig = 'access'\nimage = 'base:1'\n";
+  const auto config = parse(
+      table + "cluster_load_balancers = true\ncluster_service_annotations = ['a/b=c']\nnamespace_prefix = 'es'\n", "/");
+  const kubernetes::Options& options = config.value().kubernetes.at(0).options;
+  EXPECT_TRUE(options.has_cluster_load_balancers && !options.has_load_balancers);
+  EXPECT_EQ(options.cluster_service_annotations.at("a/b"), "c");
+  EXPECT_EQ(config.value().platforms.scheduled.at(0).namespace_prefix, "es");
+  for (const char* wrong : {"pod_networks = []", "pod_networks = ['10.0.0.1']"})
+    EXPECT_TRUE(to_text(parse(table + wrong, "/").error(), "f").contains("pod_networks must list networks")) << wrong;
+}
+
 TEST(Config, DefaultsAndRelativePaths) {
   const auto config = parse(kMinimal, "/etc/esaas");
   ASSERT_TRUE(config.has_value()) << to_text(config.error(), "f");

@@ -199,7 +199,8 @@ inline std::string roles_of(const auth::Access& access) {
                                      {model::TOKEN_ROLE_OPERATOR, 'O'},
                                      {model::TOKEN_ROLE_BILLING, 'B'},
                                      {model::TOKEN_ROLE_ADMIN, 'A'},
-                                     {model::TOKEN_ROLE_SEARCHER, 'S'}}) {
+                                     {model::TOKEN_ROLE_SEARCHER, 'S'},
+                                     {model::TOKEN_ROLE_GATEWAY, 'G'}}) {
     if (access.roles.contains(role)) letters += access.all_tenants ? static_cast<char>(std::tolower(letter)) : letter;
   }
   return letters;

@@ -4,11 +4,18 @@
 
 #include "api/auth/token.h"
 #include "core/model/ids.h"
+#include "reconcilers/runtime/gateway/secret.h"
+#include "reconcilers/runtime/gateway/table.h"
 #include "tests/api/test_companions.h"
 
 namespace esaas::api {
 
-TestApi::TestApi(http::Limits limits, std::size_t threads, jobs::BackupService* backups) {
+TestApi::TestApi(http::Limits limits, std::size_t threads, jobs::BackupService* backups,
+                 const std::string& gateway_domain) {
+  std::shared_ptr<gateway::Table> gateways;
+  if (!gateway_domain.empty() && gateway::ensure_secret(secrets))
+    gateways =
+        std::make_shared<gateway::Table>(model::Gateways{gateway_domain}, std::chrono::days{30}, secrets, kTestNow);
   for (const char* tenant : {"shop", "other"}) front.must(command::CreateTenant{tenant});
   admin_token = make_token(model::TOKEN_ROLE_ADMIN, "");
   service_ = std::make_unique<ApiService>(
@@ -31,7 +38,8 @@ TestApi::TestApi(http::Limits limits, std::size_t threads, jobs::BackupService* 
                                {.product = "kibana", .version = "7.17.28", .plugins = {}, .default_for = "7.17.28"}},
                  .sign_ins = &sign_ins_,
                  .data_sizes = &data_sizes_,
-                 .companions = test_companions()});
+                 .companions = test_companions(),
+                 .gateways = gateways});
   http::ServerSettings settings;
   settings.threads = threads;
   settings.limits = limits;

@@ -24,7 +24,8 @@ namespace esaas::api {
 
 class TestApi {
  public:
-  explicit TestApi(http::Limits limits = {}, std::size_t threads = 1, jobs::BackupService* backups = nullptr);
+  explicit TestApi(http::Limits limits = {}, std::size_t threads = 1, jobs::BackupService* backups = nullptr,
+                   const std::string& gateway_domain = "");
   ~TestApi();
 
   /// A token with this role; an empty tenant is all tenants.

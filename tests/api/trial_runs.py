@@ -17,7 +17,8 @@ TESTS = Path(__file__).resolve().parents[1]
 sys.path.insert(0, str(TESTS / "e2e"))
 from installation import Installation  # noqa: E402
 
-NOT_RUN = {"serve": "never ends", "agent firewall": "changes this machine", "log move": "needs Kafka", "log refill": "needs Kafka",
+NOT_RUN = {"serve": "never ends", "gateway": "never ends",
+           "agent firewall": "changes this machine", "log move": "needs Kafka", "log refill": "needs Kafka",
            "bill verify": "needs a closed month"}
 # They print a document of another kind, and say so when JSON or YAML is asked for.
 OWN_FORMAT = {"completion", "bill show --html", "cluster show --ca", "usage --export", "cluster search --request", "campaign wait --ready"}

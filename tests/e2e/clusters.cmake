@@ -24,7 +24,12 @@ story(ways_out stories exits)
 story(task_logs stories task_logs)
 
 # Proxies, and programs that others wrote behind them.
+story(address e2e address)
+story(address_clients_2 stories address_clients 2.3.3 2.4.6)
+story(address_clients_7 upgrades address_clients 7.17.28 8.19.0)
+set_tests_properties(address_clients_2_test address_clients_7_test PROPERTIES TIMEOUT 2400 RESOURCE_LOCK address_clients)
 story(proxy stories proxy)
+story(proxy_move stories proxy_move)
 story(independent_client_2.3.3 stories independent_client 2.3.3)
 story(kibana console kibana)
 
@@ -48,6 +53,9 @@ story(copies_life copies copies life)
 story(standby_behind_2.4.6 copies standby_behind 2.4.6)
 foreach(name migration dates definitions setup flooded passwords url block mappings slow_master)
   story(copy_${name} copies copy_${name})
+endforeach()
+foreach(version 2.3.3 8.19.0)
+  story(copy_direct_${version} copies copy_direct ${version})
 endforeach()
 
 # Dead ends that must have an exit.

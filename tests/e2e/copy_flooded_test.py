@@ -36,6 +36,7 @@ def story(a, b):
     assert ask(address, "/")["cluster_name"] == "b" and b.count("orders") == 25 and not blocks(b)
     b.report("the target has every document and takes writes")
     a.esaas.wait("the lost writes are counted", lambda: "lost_writes" in a.following())
+    a.esaas.wait("the block of the switch is lifted", lambda: not a.following().get("blocked"))
     assert a.following()["lost_writes"] == 0 and blocks(a) == ["read_only_allow_delete"]
     a.do("release", "--confirm", "a")
     assert not a.pids() and ask(address, "/orders/_count")["count"] == 25

@@ -16,6 +16,7 @@ import own_network
 import real_mesos
 from documents import ask
 from followers import Side, says
+from gateway import Gateway
 from installation import UNCONFINED, Installation
 from probing_plugin import probing_plugin
 from trespass import attempts_on, companions_outcomes, markers_in, offer_probing_companion, outcomes_of
@@ -34,6 +35,7 @@ class Story:
     def tell(self):
         esaas = self.esaas
         offer_probing_companion(esaas)
+        self.gateway = self.stack.enter_context(contextlib.closing(Gateway(esaas, "127.0.67.2")))
         esaas.start()
         for tenant in ("a", "b"):
             esaas.run("tenant", "create", tenant)
@@ -59,6 +61,7 @@ class Story:
         esaas.wait("the rules are back", lambda: not self.outsider.reaches(self.b.known[0]))
         self.rehearsal_is_confined_too()
         self.own_things_still_work()
+        self.the_gateway_is_no_way_round()
         self.files_cannot_be_named()
         self.campaigns_stay_in_their_tenant()
         self.definitions_stay_in_their_tenant()
@@ -127,6 +130,12 @@ class Story:
         self.esaas.wait("the proxy leads to the nodes", lambda: self.count_through_proxy() == 10)
         self.b.do("snapshot take", "backups", "first")
         assert list((self.esaas.repositories / "b").rglob("snap-first.dat"))
+
+    def the_gateway_is_no_way_round(self):
+        self.gateway.start()
+        url = self.gateway.connection("bee")["url"]
+        self.gateway.wait_served(url)
+        assert list(companions_outcomes(self.a, [url.replace("http://", "connect:")]).values()) == ["failed"]
 
     def count_through_proxy(self):
         with contextlib.suppress(OSError):

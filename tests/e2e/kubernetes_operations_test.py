@@ -1,10 +1,11 @@
 """Operations on a real Kubernetes, with volumes that follow their Pods. A secured OpenSearch: users, a snapshot and its restore,
-delete and undelete, a move. Elasticsearch under writes: a larger disk, a drain, and an upgrade with its rehearsal."""
+delete and undelete, its Service by name, a move. Elasticsearch under writes: a larger disk, a drain, and an upgrade with its rehearsal."""
 
 from documents import ask
 from engines import HAS_SECURITY_PLUGIN
+from kubernetes_services import status_at
 from kubernetes_story import KubernetesStory
-from on_kubernetes import main
+from on_kubernetes import NAMESPACE, main
 
 
 class Secured(KubernetesStory):
@@ -23,9 +24,17 @@ class Secured(KubernetesStory):
         self.esaas.wait("no Pod runs", lambda: not [pod for pod in self.objects("pods") if pod["status"]["phase"] == "Running"])
         self.do("undelete")
 
+    def reach_its_service_by_name(self):
+        self.do("proxies", "--count", "1", "--cpus-milli", "100")
+        self.kubectl("wait", "--for=condition=Ready", "pods", "--selector=esaas/program=proxy", "--timeout=120s")
+        address = self.kubectl("get", "service", self.name, "--output=jsonpath={.spec.clusterIP}").stdout
+        secured = self.reach(f"{address}:9200")
+        self.esaas.wait("it is routed", lambda: status_at(address, timeout=2, tls=secured.tls, name=self.name) == 401)
+        for end in (f".{NAMESPACE}", f".{NAMESPACE}.svc", f".{NAMESPACE}.svc.cluster.local"):
+            assert status_at(address, tls=secured.tls, name=self.name + end) == 401, end
+
     def move_with_a_proxy(self):
         """To a second platform on the same API server, which has to leave the first one's objects alone."""
-        self.do("proxies", "--count", "1", "--cpus-milli", "100")
         budget = self.objects("pdb")[0]["metadata"]["uid"]
         config = self.esaas.root / "esaas.toml"
         table = config.read_text().rpartition("[[kubernetes]]")[2].replace('"kube"', '"second"')
@@ -44,7 +53,8 @@ class Secured(KubernetesStory):
     def run(self):
         self.create_of(HAS_SECURITY_PLUGIN, 1, mem_mib=1280)
         ask(self.known[0], "/books/_doc/1?refresh=true", {"title": "Emma"}, "PUT", timeout=60)
-        for step in (self.check_secrets, self.snapshot_and_restore, self.delete_and_undelete, self.move_with_a_proxy):
+        for step in (self.check_secrets, self.snapshot_and_restore, self.delete_and_undelete, self.reach_its_service_by_name,
+                     self.move_with_a_proxy):
             step()
             assert ask(self.known[0], "/books/_count", timeout=30)["count"] == 1
             self.report(step.__name__)

@@ -1,6 +1,9 @@
 """A cluster's life on a real Kubernetes, without any Mesos: create, write, a deleted Pod, kill -9 of the controller, scale, delete;
-then its trace and its bill."""
+then its trace and its bill. With the argument `services`: the life of its Service instead."""
 
+import sys
+
+from kubernetes_services import Services
 from kubernetes_story import KubernetesStory
 from on_kubernetes import NAMESPACE, main
 
@@ -53,4 +56,4 @@ class Life(KubernetesStory):
         self.esaas.run("log", "fold", "--data-dir", self.esaas.data)
 
 
-main(Life)
+main(Services if sys.argv[2:] == ["services"] else Life)

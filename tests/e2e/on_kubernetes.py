@@ -12,7 +12,7 @@ sys.path.insert(0, str(TOP / "tests/lab/kubernetes"))
 from kubernetes_lab import ADDRESS, IMAGE, NETWORK, KubernetesLab, Refused, Unavailable, enter_own_network  # noqa: E402
 from mesos_lab import AgentSpec, MesosLab  # noqa: E402
 
-__all__ = ["ADDRESS", "IMAGE", "KubernetesLab", "Refused"]
+__all__ = ["ADDRESS", "IMAGE", "NETWORK", "KubernetesLab", "Refused"]
 
 NAMESPACE = "esaas-shop"
 PODS = f"/api/v1/namespaces/{NAMESPACE}/pods"

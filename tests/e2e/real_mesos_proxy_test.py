@@ -1,10 +1,11 @@
 """real_mesos_proxy_test.py ESAAS: a cluster's stable addresses when machines that hold them are lost, on a real Mesos 1.11.0 with
 real HAProxy and real Elasticsearch 2.3.3.
 
-Clients know both published endpoints and ask all the time. A machine with one proxy loses its power and comes back: the proxy
-is at its address again. The other's machine is lost for good: its proxy gets a place elsewhere, and the published endpoints
-say where. No request fails at both addresses, and none at the one that is not lost. Then the cluster is suspended and
-resumed, at the same addresses and for the same user, and the proxies become one, whose address goes on serving.
+Clients know both published endpoints and ask all the time. A machine with one proxy loses its power and comes back: another
+proxy stands in, and then the first is at its address again. The other's machine is lost for good: its proxy gets a place
+elsewhere, and the published endpoints say where. No request fails at both addresses, and none at the one that is not lost. Then the
+cluster is suspended and resumed, at the same addresses and for the same user, and the proxies become one, whose address goes
+on serving.
 """
 
 import base64
@@ -181,12 +182,11 @@ class RealMesosProxies(ClusterStory):
         before = self.urls()
         agent = self.agent_of("proxy-0")
         self.lab.power_off(agent)
-        self.esaas.wait("it is told that it does not serve", lambda: self.serving() == {"proxy-1"}, timeout=60)
+        self.esaas.wait("another proxy stands in", lambda: self.serving() == {"proxy-1", "proxy-2"}, timeout=120)
         refused = self.expect_refused_only_at({before["proxy-0"]}, "the machine of proxy-0 has no power")
         assert refused, "nobody noticed"
         agent.start()
-        self.esaas.wait("proxy-0 is back", lambda: self.serving() == {"proxy-0", "proxy-1"}, timeout=120)
-        assert self.urls() == before, (before, self.urls())
+        self.esaas.wait("proxy-0 is back", lambda: self.serving() == {"proxy-0", "proxy-1"} and self.urls() == before, timeout=120)
         assert self.status_at(before["proxy-0"]) == 200
         self.clients.take_refused()  # until it was back
         self.expect_refused_only_at(set(), "and is back at its address")
@@ -261,6 +261,8 @@ class RealMesosProxies(ClusterStory):
         self.report(f"of two proxies {node} is left, and some answered all the time")
 
     def run(self):
+        with open(self.esaas.root / "esaas.toml", "a") as settings:
+            settings.write("\n[haproxy]\nmove_deadline_s = 90\n")  # more than a machine is away here
         self.esaas.start()
         self.create()
         self.clients = Clients(sorted(self.urls().values()))

@@ -6,6 +6,8 @@ no request fails.
 With `access` the cluster has one node, and the story ends before the tiers.
 """
 
+import datetime
+import json
 import socket
 import ssl
 import subprocess
@@ -92,6 +94,65 @@ class Security(Killing):
                                                                          {"name": USER, "role": "admin"}]
         self.report("roles limit users; a changed password and a removed user are refused at once")
 
+    def rights_of_programs(self, reader, writer):
+        """Statuses of what connectors and sniffers ask for, where one is not 200."""
+        is_opensearch = product(self.esaas.version) == "opensearch"
+        text = {"analyzer": "standard", "text": "a b"}
+        asked = [(reader, path) for path in ("/books/_search_shards", "/books/_validate/query?q=x", "/_nodes/http",
+                                             "/books/_field_caps?fields=*", "/books/_mapping", "/books/_alias")]
+        asked += [(user, path, text) for user in (reader, writer) for path in ("/books/_analyze", "/_analyze")]
+        scroll = ask(reader, "/books/_search?scroll=1m")["_scroll_id"]
+        asked += [(reader, "/_search/scroll?scroll=1m", {"scroll_id": scroll}), (reader, "/_search/scroll", {"scroll_id": scroll}, "DELETE")]
+        endpoint = "_search/point_in_time" if is_opensearch else "_pit"
+        (key, point), *_ = ((k, v) for k, v in ask(reader, f"/books/{endpoint}?keep_alive=1m", method="POST").items() if k.endswith("id"))
+        asked += [(reader, "/_search", {"pit": {"id": point}}), (reader, f"/{endpoint}", {key: point}, "DELETE"),
+                  (writer, "/_tasks/_cancel?actions=*reindex", None, "POST")]
+        if is_opensearch:  # the small builds of Elasticsearch have no data streams
+            asked += [(reader, "/_data_stream"), (writer, "/_search/pipeline/own", {"request_processors": []}, "PUT"),
+                      (writer, "/_search/pipeline/own", None, "DELETE")]
+        return {request[1]: answered for request in asked if (answered := status(*request)) != 200}
+
+    def programs(self):
+        for role in ("reader", "writer"):
+            self.set_user(role, role)
+        reader, writer = (self.as_user(self.endpoint(), role) for role in ("reader", "writer"))
+        assert not (refused := self.rights_of_programs(reader, writer)), refused
+        is_opensearch = product(self.esaas.version) == "opensearch"
+        if is_opensearch:
+            self.roles_of_an_older_controller(reader, writer)
+            assert [status(self.known[0], path, {"refresh_interval": "2s"}, "PUT") for path in ("/_settings", "/books/_settings")] == [403, 200]
+        assert status(reader, "/_tasks/_cancel?actions=*reindex", None, "POST") == 403
+        users, index = ("/_plugins/_security/api/internalusers", ".opendistro_security") if is_opensearch else ("/_security/user", ".security")
+        for user in (reader, writer):
+            assert status(user, users) == 403
+            assert status(user, f"/{index}/_count") == 403 or ask(user, f"/{index}/_count")["count"] == 0
+        self.do("user remove", "writer")
+        self.report("readers and writers have what connectors need, and nothing of security")
+
+    def roles_of_an_older_controller(self, reader, writer):
+        """The rights are taken out again, and come back by the requests that the controller sends to every cluster."""
+        def patches():
+            now = datetime.datetime.now(datetime.timezone.utc).isoformat()
+            events = map(json.loads, self.esaas.run("--at", now, "events", "--cluster", self.name, "--json").stdout.splitlines())
+            sent = [event["elasticsearch_request_intended"] for event in events if "elasticsearch_request_intended" in event]
+            return [request for request in sent if request["method"] == "PATCH"]
+
+        def role(request):
+            return next(iter(ask(self.known[0], request["path"]).values()))
+
+        self.esaas.wait("both roles are patched", lambda: len(patches()) == 2)
+        for request in patches():
+            added = [step["value"] for step in json.loads(request["body"])]
+            self.esaas.wait("the patch is applied", lambda request=request, added=added: json.dumps(role(request)).count(added[0]) == 2)
+            old = {key: value for key, value in role(request).items() if key.endswith("_permissions")}
+            for actions in (old["cluster_permissions"], old["index_permissions"][0]["allowed_actions"]):
+                actions[:] = [action for action in actions if action not in added]
+            ask(self.known[0], request["path"], old, "PUT", 30)
+        assert {"/books/_search_shards", "/_search/pipeline/own"} <= self.rights_of_programs(reader, writer).keys()
+        for request in patches():
+            ask(self.known[0], request["path"], json.loads(request["body"]), "PATCH", 30)
+        assert not (refused := self.rights_of_programs(reader, writer)), refused
+
     def tiers(self):
         for tier, group in (("hot", "data"), ("warm", "warm")):
             rule = f"require.tier={tier}" if product(self.esaas.version) == "opensearch" else f"include._tier_preference=data_{tier}"
@@ -171,6 +232,7 @@ class Security(Killing):
         other.delete()
         self.wrong_certificates()
         self.roles()
+        self.programs()
         if product(self.esaas.version) == "opensearch":
             self.plugins_indices()
         if is_whole_story:

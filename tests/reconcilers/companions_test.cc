@@ -7,8 +7,11 @@
 
 #include <functional>
 
+#include "core/model/companion_kind.h"
+#include "core/state/proxies.h"
 #include "reconcilers/clusters/operations/goal.h"
 #include "reconcilers/clusters/operations/progress.h"
+#include "reconcilers/fleet/preview/agent_work.h"
 #include "reconcilers/nodes/leaving.h"
 #include "reconcilers/nodes/node_set.h"
 #include "reconcilers/nodes/proxies/servers.h"
@@ -521,6 +524,123 @@ TEST(Companions, AProxyThatDoesNotServeMayGo) {
   for (const char* proxy : {"proxy-0", "proxy-1"}) beside.scene.node(proxy).mutable_task()->set_joined(false);
   beside.scene.node("proxy-1").set_removing(true);
   EXPECT_EQ(beside.plan(reconcile_leaving).actions.size(), 1U);
+}
+
+// ---- The old address ----
+
+/// Of two proxies, the second leaves.
+struct LeavingProxy : Beside {
+  LeavingProxy() {
+    scene.cluster.mutable_spec()->mutable_node_groups(1)->set_count(1);
+    scene.node("proxy-1").set_removing(true);
+  }
+  void called_by(const std::string& caller, Duration ago) { seen["proxy-1"].callers[caller] = ago; }
+  void has_waited(Duration waited) {
+    test::start_timer(scene.cluster, event::Timer::DRAIN, "proxy-1", scene.now - waited);
+  }
+  /// Empty: it is stopped.
+  [[nodiscard]] std::string why_it_stays() const {
+    const Plan made = plan(reconcile_leaving);
+    if (!made.actions.empty()) return {};
+    EXPECT_EQ(made.holds.at(0).rule, rule::kClientsUseItsAddress);
+    EXPECT_TRUE(made.timers.contains({event::Timer::DRAIN, "proxy-1"}));
+    return made.holds.at(0).why;
+  }
+};
+
+TEST(OldAddress, StaysForClientsOfTheLastFiveMinutesAndNamesAFew) {
+  LeavingProxy leaving;
+  leaving.called_by("10.0.0.1", 5min);
+  EXPECT_EQ(leaving.why_it_stays(), "");
+  for (const char* client : {"10.0.0.2", "10.0.0.3", "10.0.0.4", "10.0.0.5"}) leaving.called_by(client, 299s);
+  EXPECT_THAT(leaving.why_it_stays(), HasSubstr("proxy: 10.0.0.2, 10.0.0.3, 10.0.0.4 and 1 more. Its address "));
+  EXPECT_THAT(leaving.why_it_stays(), HasSubstr(":1001 ends at "));
+  leaving.has_waited(15min - 1s);
+  EXPECT_NE(leaving.why_it_stays(), "");
+  leaving.has_waited(15min);
+  EXPECT_EQ(leaving.why_it_stays(), "");
+}
+
+TEST(OldAddress, StaysForTheUnnamedClientsOfAnOlderProxy) {
+  LeavingProxy leaving;
+  leaving.called_by(kAnyCaller, 1min);
+  EXPECT_THAT(leaving.why_it_stays(), HasSubstr("Clients still use the proxy."));
+}
+
+TEST(OldAddress, GivesGatewaysAMinuteToMoveOn) {
+  LeavingProxy leaving;
+  leaving.called_by(kThroughGateways, 2min);
+  EXPECT_THAT(leaving.why_it_stays(), HasSubstr("Gateways"));
+  leaving.has_waited(65s);
+  EXPECT_EQ(leaving.why_it_stays(), "");
+  leaving.called_by(kThroughGateways, 64s);
+  EXPECT_THAT(leaving.why_it_stays(), HasSubstr("Gateways"));
+}
+
+TEST(OldAddress, SilenceDoesNotMeanThatNobodyUsesIt) {
+  LeavingProxy leaving;
+  leaving.seen.clear();
+  EXPECT_THAT(leaving.why_it_stays(), HasSubstr("has not told yet"));
+  leaving.has_waited(1min);
+  leaving.scene.node("proxy-1").mutable_task()->set_joined(false);
+  EXPECT_NE(leaving.why_it_stays(), "");
+}
+
+TEST(OldAddress, EndsAtOnceIfAPersonSaysSo) {
+  const auto stays = [](const std::function<void(Scene&)>& change) {
+    LeavingProxy leaving;
+    leaving.called_by("10.0.0.1", 1s);
+    change(leaving.scene);
+    return !leaving.why_it_stays().empty();
+  };
+  const auto move = [](Scene& scene) { model::set_platform(*scene.cluster.mutable_spec(), "kube"); };
+  EXPECT_FALSE(stays([](Scene& scene) { scene.cluster.mutable_spec()->mutable_node_groups(1)->set_count(0); }));
+  EXPECT_FALSE(stays(move));
+  EXPECT_TRUE(stays([&](Scene& scene) {
+    move(scene);
+    scene.cluster.set_keeps_former_proxies(true);
+  }));
+  EXPECT_FALSE(stays([](Scene& scene) {
+    scene.operation.set_id("op-1");
+    scene.operation.add_overrides()->set_rule(rule::kClientsUseItsAddress);
+  }));
+}
+
+TEST(OldAddress, IsNamedWithItsDeadlineInAPreview) {
+  Beside beside;
+  const AgentWork work{.nodes = {"proxy-1"}};
+  const auto told = [&] {
+    return preview_of_agents({&work, 1}, {.cluster = &beside.scene.cluster, .proxy_move_max = 20min});
+  };
+  const auto ends = HasSubstr(":1001 of search/proxy-1 ends: it stays while clients use it, for at most 20m.");
+  EXPECT_THAT(told().sentences, ElementsAre(ends));
+  EXPECT_GT(told().impact.takes, 20min);
+  beside.scene.cluster.mutable_addresses()->add_items()->set_port(20'000);
+  EXPECT_THAT(told().sentences, ElementsAre(ends, "The URL of cluster search at the gateways stays."));
+  model::Request request;
+  request.mutable_proxies()->set_count(1);
+  EXPECT_THAT(preview(request, {.cluster = &beside.scene.cluster, .proxy_move_max = 20min}).sentences,
+              testing::Contains(ends));
+}
+
+TEST(Companions, AProxyThatWasToldToStopServesNobody) {
+  LeavingProxy leaving;
+  leaving.scene.node("proxy-0").mutable_task()->set_kill_intended(true);
+  EXPECT_EQ(leaving.plan(reconcile_leaving).holds.at(0).rule, rule::kAnotherProxyServes);
+}
+
+TEST(Companions, AProxyHasItsWholeGraceOnlyWhileAnotherServes) {
+  Beside beside;
+  Scene& scene = beside.scene;
+  const auto grace = [&](const char* node) { return state::shortened_proxy_grace(scene.cluster, scene.node(node)); };
+  EXPECT_EQ(grace("proxy-0"), std::nullopt);
+  scene.node("proxy-1").mutable_task()->set_joined(false);
+  EXPECT_EQ(grace("proxy-0"), 30s);
+  scene.cluster.set_phase(state::CLUSTER_PHASE_SUSPENDED);
+  EXPECT_EQ(grace("proxy-1"), 30s);
+  scene.cluster.set_phase(state::CLUSTER_PHASE_DELETING);
+  EXPECT_EQ(grace("proxy-1"), 5s);
+  EXPECT_EQ(grace("data-0"), std::nullopt);
 }
 
 TEST(Companions, AProxyHasAReservedPlaceAndMayShareAnAgentWithANodeButNotWithTheOther) {

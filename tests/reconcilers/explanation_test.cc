@@ -34,6 +34,17 @@ std::string told(const state::Cluster& cluster, const model::Request& request) {
   return text;
 }
 
+TEST(Consequences, ARestartOfProxiesTellsOfRequestsAndNotOfData) {
+  model::Request request;
+  request.mutable_restart()->set_group("proxy");
+  EXPECT_THAT(told(cluster_of(3, 2), request),
+              HasSubstr("2 nodes restart, one at a time; the cluster stays available.\nA proxy finishes its requests"));
+  state::Cluster one = cluster_of(3, 1);
+  EXPECT_THAT(told(one, request), HasSubstr("while its only proxy restarts.\nRequests under way get 30 s"));
+  one.mutable_addresses()->add_items()->set_port(20'000);
+  EXPECT_THAT(told(one, request), HasSubstr("The URL at the gateways stays available if an agent has room"));
+}
+
 TEST(Consequences, ARestartCountsNodesOfElasticsearchAndSaysWhatEachWaitsFor) {
   model::Request request;
   request.mutable_restart();

@@ -95,7 +95,7 @@ class FleetRoom : public ::testing::Test {
   EvacuationFit evacuate(const std::string& agent) {
     world_.state.head.add_evacuations()->set_agent_id(agent);
     return fit_of_evacuation(OfferSet(free_room(stock_, world_.state.head, clusters_, "")), clusters_, agent,
-                             world_.now);
+                             world_.now, world_.settings.proxy_move_max);
   }
   [[nodiscard]] std::string agent_of(const std::string& node) const { return world_.node(node).place().agent_id(); }
 

@@ -42,7 +42,8 @@ bool starts_proxy(std::string_view command) { return command.find(kConfiguration
 
 Result<ProxyLaunch> parse_proxy_launch(std::string_view command) {
   ESAAS_TRY(const std::string configuration, between(command, kConfiguration, "END_OF_FILE\n"));
-  if (command.find("\nexec 'haproxy' -db -f haproxy.cfg") == std::string_view::npos) return bad("it is not executed");
+  if (!command.contains("exec 'haproxy' -db -f haproxy.cfg")) return bad("it is not executed");
+  if (!command.contains("\ntrap 'kill -USR1 ")) return bad("SIGTERM would cut its requests");
   ProxyLaunch launch;
   ESAAS_TRY(launch.node, between(configuration, "# The proxy ", " of cluster "));
   ESAAS_TRY(launch.cluster, between(configuration, " of cluster ", ". "));
@@ -59,7 +60,9 @@ Result<ProxyLaunch> parse_proxy_launch(std::string_view command) {
 }
 
 void ModelProxies::start(const std::string& process, ProxyLaunch launch) {
-  processes_[process].launch = std::move(launch);
+  ProxyProcess& started = processes_[process];
+  started.has_client = (launch.client_port + processes_.size()) % 3 == 0;
+  started.launch = std::move(launch);
   clock_.after(prng_.between(milliseconds{100}, seconds{2}), [this, process] {
     const auto found = processes_.find(process);
     if (found != processes_.end()) found->second.is_up = true;
@@ -67,7 +70,11 @@ void ModelProxies::start(const std::string& process, ProxyLaunch launch) {
 }
 
 void ModelProxies::stop(const std::string& process) {
-  clock_.after(prng_.between(milliseconds{5}, milliseconds{200}), [this, process] { end(process, ""); });
+  const auto found = processes_.find(process);
+  if (found == processes_.end()) return;
+  found->second.is_up = false;
+  const Duration requests = found->second.has_client ? seconds{15} : Duration{};
+  clock_.after(requests + prng_.between(milliseconds{5}, milliseconds{200}), [this, process] { end(process, ""); });
 }
 
 void ModelProxies::kill(const std::string& process) { end(process, "killed"); }
@@ -109,9 +116,14 @@ Result<loop::ProxyAnswer> ModelProxies::follow(const loop::CompanionAddress& add
     }
     servers = std::move(told);
     const haproxy::Orders orders = loop::orders_for(address.cluster, {}, intent.servers_intended(), nullptr, nullptr);
+    if (orders.defers_bulks && !found->second.defers_bulks)
+      found->second.bulks_end = clock_.now() + prng_.between(Duration{0}, seconds{prng_.chance(1, 10) ? 60 : 1});
+    found->second.defers_bulks = orders.defers_bulks;
     if (!orders.cluster.empty()) found->second.leads_to = orders.cluster;
   }
   loop::ProxyAnswer answer;
+  if (found->second.bulks_end > clock_.now()) answer.sessions[reconcile::kBulks] = 1;
+  if (found->second.has_client) answer.callers["198.51.100.7"] = seconds{1};
   for (const event::ProxyServer& server : intent.servers_intended().servers()) {
     const auto known = servers.find(server.node());
     if (known == servers.end()) continue;

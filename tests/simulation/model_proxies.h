@@ -44,6 +44,9 @@ struct ProxyServerState {
 struct ProxyProcess {
   ProxyLaunch launch;
   bool is_up = false;
+  bool has_client = false;  ///< that knows only this address, and whose requests take a while
+  bool defers_bulks = false;
+  Time bulks_end = {};
   std::string leads_to;                             ///< its health check fails at a node of another cluster
   std::map<std::string, ProxyServerState> servers;  ///< by node
 };
@@ -54,7 +57,9 @@ class ModelProxies {
 
   void on_exit(std::function<void(const ProcessExit&)> callback) { exited_ = std::move(callback); }
   void start(const std::string& process, ProxyLaunch launch);
-  /// SIGTERM: it ends a little later.
+  /// One in three has a client from its start.
+  void set_client(const std::string& process, bool has_one) { processes_.at(process).has_client = has_one; }
+  /// SIGTERM: it listens no more, and ends with its requests.
   void stop(const std::string& process);
   /// SIGKILL.
   void kill(const std::string& process);

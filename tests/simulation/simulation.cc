@@ -108,7 +108,8 @@ loop::OptionsOnMesos controller_options() {
   options.settings.kibana.artifacts["7.17.28"] = {
       .version = "7.17.28", .uri = "file:///cache/kibana.tar.gz", .elasticsearch = "7.17.28"};
   options.settings.keep_for = seconds{90};  // so that what is kept also expires
-  options.ledger_period = seconds{20};      // often enough to be in the way of everything
+  options.settings.proxy_move_max = seconds{120};
+  options.ledger_period = seconds{20};  // often enough to be in the way of everything
   return options;
 }
 
@@ -228,6 +229,7 @@ std::unique_ptr<Controllers> Simulation::make_controllers() {
                     .durable = [this](const event::Event& event) { check_event(event); }};
   loop::OptionsOnMesos options = controller_options();
   options.poll_at_rest = poll_at_rest(options_);
+  if (options_.has_gateways || options_.seed % 3 == 0) options.settings.gateways.domain = "search.example";
   if (!options_.is_replicated)
     return std::make_unique<ControllerProcess>(around_, log_, std::move(options), std::move(hooks));
   // These two are most of the work of a life in which a cluster waits.

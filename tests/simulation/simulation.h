@@ -82,6 +82,7 @@ struct SimulationOptions {
   bool has_campaigns = false;
   bool has_kubernetes = false;
   bool has_groups = false;
+  bool has_gateways = false;  ///< so has every third seed
   bool verbose = false;
   bool is_replicated = false;  ///< two controllers on a model of Kafka
   Flaw flaw = Flaw::kNone;     ///< of those

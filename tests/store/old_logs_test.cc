@@ -126,7 +126,8 @@ TEST(OldLogs, KeepEveryKindOfEventOfTheFirstFormat) {
   }
   // Quotas, moved, adopted and growing places and answered maintenance are younger than these logs; format-1-places/
   // has what a simulation had of them.
-  EXPECT_EQ(missing, (std::set<std::string>{"allocation_applied",
+  EXPECT_EQ(missing, (std::set<std::string>{"address_assigned",
+                                            "allocation_applied",
                                             "allocation_intended",
                                             "backup_failed",
                                             "backup_intended",
@@ -282,6 +283,8 @@ TEST(OldLogs, KeepTheEventsOfLongWork) {
 }
 
 TEST(OldLogs, KeepTheTimers) { EXPECT_TRUE(kinds_below("format-1-timers/").contains("timers_changed")); }
+
+TEST(OldLogs, KeepAddresses) { EXPECT_TRUE(kinds_below("format-1-addresses/").contains("address_assigned")); }
 
 /// Whether any cluster of the log has the property after any event.
 bool is_ever_true(const std::string& log, bool (*property)(const state::Cluster&)) {

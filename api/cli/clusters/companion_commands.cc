@@ -1,7 +1,6 @@
-// esaas cluster endpoints|proxies|kibana|companion
+// esaas cluster proxies|kibana|companion
 
 #include <iostream>
-#include <set>
 
 #include "api/cli/clusters/patch.h"
 #include "api/cli/clusters/settings_text.h"
@@ -58,6 +57,12 @@ Result<int> set_proxies(const Session& session, Patch& patch) {
   if (patch.values.contains("removed")) ESAAS_CHECK(remove_users(session, patch, users));
   json::object access = object_at(patch.take("access"));
   if (patch.take("any_network") == true || opens) access.emplace("allowed", nullptr);
+  json::object address = object_at(access, {"address"});
+  for (const char* option : {"tls", "transport"}) {
+    if (address.contains(option)) address[option] = text_at(address, {option}) == "on";
+  }
+  if (patch.take("no_names") == true) address["names"] = nullptr;
+  if (!address.empty()) access["address"] = std::move(address);
   // A merge patch replaces a list as a whole.
   if (replaces_users) access["users"] = std::move(listed);
   if (!users.empty()) access.emplace("users", std::move(users));
@@ -81,6 +86,18 @@ void add_proxies(CLI::App& parent, Session& session, Action& action) {
   command.flag("--any-network", "any_network", "Allow every network; passwords stay")->excludes(allow);
   command.flag("--open", "open", "Remove all passwords and network limits, except those given by --user and --allow")
       ->excludes(removed);
+  auto* names =
+      command.texts("--name", "access.address.names",
+                    "A further name in the address's certificates; may be repeated. Replaces the present ones");
+  command.flag("--no-names", "no_names", "Remove the further names")->excludes(names);
+  const auto on_or_off = CLI::IsMember({"on", "off"});
+  command.text("--tls", "access.address.tls", "Whether the gateways serve TLS without the cluster's security")
+      ->check(on_or_off);
+  command
+      .text("--transport", "access.address.transport", "A port for transport clients; it bypasses passwords and limits")
+      ->check(on_or_off);
+  command.amount("--request-timeout", "access.address.request_timeout_s",
+                 "How long a node may be silent in a request; 0: 10 minutes");
 }
 
 Result<int> limit_user(const Session& session, Patch& patch) {
@@ -215,54 +232,10 @@ void add_companion(CLI::App& parent, Session& session, Action& action) {
       ->callback([&session, &action] { action = [&session] { return list_companion_kinds(session); }; });
 }
 
-/// Of the nodes of Elasticsearch.
-json::array node_endpoints(const json::object& cluster) {
-  std::set<std::string> groups;
-  for (const json::value& group : cluster.at("spec").at("node_groups").as_array()) {
-    const std::string roles = cell(group.as_object(), "roles");
-    if (roles != "kibana" && roles != "companion" && roles != "proxy") groups.insert(cell(group.as_object(), "name"));
-  }
-  json::array items;
-  for (const json::value& value : cluster.at("nodes").as_array()) {
-    const json::object& node = value.as_object();
-    if (!groups.contains(cell(node, "group")) || !node.contains("place")) continue;
-    std::string host = cell(node, cell(node, "place.address") == "-" ? "place.hostname" : "place.address");
-    if (host.contains(':')) host = "[" + host + "]";
-    const std::string scheme = cell(cluster, "spec.security") == "true" ? "https://" : "http://";
-    items.push_back(json::object{{"node", cell(node, "name")},
-                                 {"url", scheme + host + ":" + cell(node, "place.http_port")},
-                                 {"serves", cell(node, "task.joined") == "true"}});
-  }
-  return items;
-}
-
-int print_endpoints(const Session& session, const Patch& given) {
-  const std::string& name = given.cluster;
-  const auto cluster = session.get(cluster_path(name));
-  if (!cluster) return print_error(cluster.error());
-  json::array items = cluster->at("endpoints").as_array();
-  if (items.empty() && !session.json) {
-    items = node_endpoints(*cluster);
-    if (!items.empty())
-      std::cerr << session.prose("These addresses change when nodes move. For stable ones: esaas cluster proxy set " +
-                                 name);
-  }
-  std::string former;
-  for (const json::value& item : items) {
-    if (item.as_object().contains("former")) former += (former.empty() ? "" : ", ") + cell(item.as_object(), "node");
-  }
-  if (!former.empty() && !session.json) {
-    std::cerr << session.prose("On the former platform: " + former + ". Move their clients to the others, then: " +
-                               "esaas cluster move " + name + " --release-proxies");
-  }
-  return session.print_items(items, {{"NODE", "node"}, {"URL", "url"}, {"KIBANA", "kibana_url"}, {"SERVES", "serves"}});
-}
-
 }  // namespace
 
 void add_companion_commands(CLI::App& cluster, Session& session, Action& action) {
-  add_cluster_read(cluster, session, action, "endpoints", "List the addresses at which clients reach the cluster",
-                   print_endpoints);
+  add_endpoints_command(cluster, session, action);
   add_proxies(cluster, session, action);
   add_limit_command(cluster, session, action);
   add_kibana(cluster, session, action);

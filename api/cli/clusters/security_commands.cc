@@ -18,14 +18,18 @@ int set_security(const Session& session, Patch& patch) {
 int print_authority(const Session& session, const Patch& given) {
   const auto security = session.get(cluster_path(given.cluster, "/security"));
   if (!security) return print_error(security.error());
-  const json::value* certificate = security->if_contains("ca_certificate");
-  if (certificate == nullptr) {
+  std::string certificates = text_at(*security, {"ca_certificate"});
+  // That of the gateways, so that one file serves for every address. An older server has no such route.
+  const auto connection = session.get(cluster_path(given.cluster, "/connection")).value_or(json::object());
+  if (const std::string other = text_at(connection, {"ca_certificate"}); !certificates.contains(other))
+    certificates += other;
+  if (certificates.empty()) {
     return print_error(fail(ErrorCode::kConflict, "cluster " + given.cluster +
                                                       (security->at("enabled").as_bool() ? " has not started a node yet"
                                                                                          : " has no security"))
                            .error());
   }
-  std::cout << certificate->as_string().c_str();
+  std::cout << certificates;
   return kSuccess;
 }
 

@@ -6,6 +6,7 @@
 
 #include <set>
 
+#include "core/base/json_reading.h"
 #include "core/state/isolation.h"
 
 namespace esaas::api::cli {
@@ -89,15 +90,22 @@ std::string firewall_rules(const json::array& clusters, const FirewallOptions& o
   Rules rules{options};
   for (const json::value& cluster : clusters) rules.add(cluster);
   for (const std::string& network : options.admitted) rules.family_of(network).admitted.insert(network);
+  const std::string gateways = clusters.empty() ? "" : text_at(clusters.front(), {"gateway_ports"});
+  const auto closed = [](const std::string& ports) {
+    return fmt::format("    meta skgid {}-{} tcp dport {{ {} }} reject with tcp reset\n", state::kFirstNetworkGroup,
+                       state::kFirstNetworkGroup + state::kNetworkGroups - 1, ports);
+  };
+  // A rule of its own, since nftables refuses a set with ranges that overlap.
+  const std::string rejections =
+      closed(fmt::to_string(fmt::join(options.ports, ", "))) + (gateways.empty() ? "" : closed(gateways));
   // Only the first packet of a connection is judged: an answer may go to any port.
   return fmt::format(
       "table inet esaas\ndelete table inet esaas\ntable inet esaas {{\n{}{}"
       "  chain going_out {{\n    type filter hook output priority filter\n    tcp flags != syn / syn,ack accept\n{}{}"
-      "    meta skgid {}-{} tcp dport {{ {} }} reject with tcp reset\n  }}\n"
+      "{}  }}\n"
       "  chain coming_in {{\n    type filter hook input priority filter\n    tcp flags != syn / syn,ack accept\n"
       "    iif lo accept\n{}{}  }}\n}}\n",
-      rules.v4.sets(), rules.v6.sets(), rules.v4.going_out(), rules.v6.going_out(), state::kFirstNetworkGroup,
-      state::kFirstNetworkGroup + state::kNetworkGroups - 1, fmt::join(options.ports, ", "), rules.v4.coming_in(),
+      rules.v4.sets(), rules.v6.sets(), rules.v4.going_out(), rules.v6.going_out(), rejections, rules.v4.coming_in(),
       rules.v6.coming_in());
 }
 

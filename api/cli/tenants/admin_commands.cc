@@ -146,7 +146,7 @@ void add_admin_commands(CLI::App& app, Session& session, Action& action) {
 
   auto issued = std::make_shared<AdminOptions>();
   auto* issue_command = token->add_subcommand("issue", "Issue a token; its secret is shown once");
-  issue_command->add_option("role", issued->role, "viewer, searcher, operator, billing or admin")->required();
+  issue_command->add_option("role", issued->role, "viewer, searcher, operator, billing, admin or gateway")->required();
   issue_command->add_option("--tenant", issued->tenant, "Limit the token to this tenant; default: all tenants");
   issue_command->add_option("--description", issued->description, "Purpose of the token");
   issue_command->add_option("--service", issued->service, "Name of the program that uses it, shown in the audit log");

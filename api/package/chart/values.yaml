@@ -7,6 +7,11 @@ controllers: 1
 # Tenants have the namespaces PREFIX-TENANT. The account can write nowhere else.
 namespacePrefix: esaas
 
+# Whether each cluster's own Service is a LoadBalancer, and its annotations. Clouds make it public unless one says otherwise.
+clusterLoadBalancers:
+  enabled: false
+  annotations: {}
+
 # Further keys of [[kubernetes]], such as storage_class.
 platform: {}
 

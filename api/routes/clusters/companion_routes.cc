@@ -1,10 +1,11 @@
-// /v1/clusters/{cluster}/endpoints, /proxies, /kibana.
+// /v1/clusters/{cluster}/endpoints, /connection, /proxies, /kibana.
 
 #include <memory>
 
 #include "api/routes/body.h"
 #include "api/routes/clusters/cluster_routes.h"
 #include "api/routes/clusters/companion_lists.h"
+#include "api/routes/clusters/connection.h"
 #include "api/routes/clusters/endpoints.h"
 #include "api/routes/clusters/proxy_passwords.h"
 #include "api/routes/handlers.h"
@@ -25,6 +26,17 @@ Result<http::Response> list_endpoints(Call& call) {
   ESAAS_CHECK(Query(call.target).done());
   ESAAS_TRY(const auto cluster, find_cluster(call, call.parameters[0]));
   return http::json_response(json::object{{"items", endpoints_of(*cluster)}, {"revision", cluster->revision()}});
+}
+
+Answer get_connection(Call& call) {
+  ESAAS_CO_CHECK(Query(call.target).done());
+  ESAAS_CO_TRY(const auto cluster, find_cluster(call, call.parameters[0]));
+  const auto serving = find_cluster(call, cluster->following().source()).value_or(cluster);
+  std::function<Result<json::object>()> read = [&foundation = call.foundation, cluster, serving] {
+    return connection_of(foundation, *cluster, *serving);
+  };
+  ESAAS_CO_TRY(const auto connection, co_await call.foundation.reads.run<json::object>(call.exchange, std::move(read)));
+  co_return http::json_response(connection);
 }
 
 Result<http::Response> list_companion_kinds(Call& call) {

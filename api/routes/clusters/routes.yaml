@@ -80,12 +80,26 @@
   parameters: [Cluster]
   get:
     operationId: list_endpoints
-    summary: List the cluster's stable addresses, one for each proxy
+    summary: List the addresses of the cluster's proxies
     x-roles: VOA
     x-sync: true
     parameters: [at]
     responses:
       '200': {description: 'Items, and next_cursor when there are more', content: {application/json: {schema: {allOf: [{$ref: '#/components/schemas/page'}, {type: object, required: [items], properties: {items: {type: array, items: {$ref: '#/components/schemas/endpoint'}}}}]}}}}
+/v1/clusters/{cluster}/connection:
+  parameters: [Cluster]
+  get:
+    operationId: get_connection
+    summary: Get the URL that applications use, whom they trust, and code to paste
+    x-roles: VOA
+    x-no-at: it depends on the configuration and on secrets, which are not in the log
+    responses:
+      '200':
+        description: Empty while the cluster has no proxies and no address
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/connection'}
+            example: {url: 'http://books.search.example.com:20000', is_lasting: true, serves: true}
 /v1/clusters/{cluster}/proxies:
   parameters: [Cluster]
   put:

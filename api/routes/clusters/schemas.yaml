@@ -118,6 +118,7 @@ definition:
           type: object
           properties:
             allowed: {type: array, items: {type: string}}
+            address: {$ref: '#/components/schemas/asked.AddressOptions'}
             users: {type: object, additionalProperties: {type: object, properties: {password: {type: string, writeOnly: true}}}}
             limits: {type: object, properties: {users: {oneOf: [{type: object, additionalProperties: {$ref: '#/components/schemas/asked.UserLimit'}}, {type: array, items: {$ref: '#/components/schemas/asked.UserLimit'}}]}}}
     kibana: {$ref: '#/components/schemas/asked.InstallKibana'}
@@ -239,6 +240,7 @@ put_proxies:
               name: {type: string}
               password: {type: string, minLength: 8, maxLength: 128, description: 'Absent, it stays as it is'}
         allowed: {type: array, items: {type: string}, description: 'Source networks as 10.0.0.0/8; none, all'}
+        address: {$ref: '#/components/schemas/asked.AddressOptions'}
     limits:
       type: object
       description: For each user at each proxy. Absent, they stay as they are
@@ -454,3 +456,15 @@ shards:
                 state: {type: string, enum: [unassigned, initializing, started, relocating]}
                 node: {type: string}
                 relocating_to: {type: string}
+connection:
+  type: object
+  properties:
+    url: {type: string, description: 'At the gateways; without them that of its Service, or of its first proxy'}
+    is_lasting: {type: boolean, description: It outlives the proxies' machines}
+    serves: {type: boolean, description: A proxy serves behind it}
+    kibana_url: {type: string}
+    service_url: {type: string, description: Within Kubernetes}
+    other_urls: {type: array, items: {type: string}, description: 'Added names, and the addresses of deleted clusters that led here'}
+    transport: {type: string, description: 'HOST:PORT for transport clients; it asks for no password'}
+    ca_certificate: {type: string, description: "For `url`, in PEM; absent: there is no TLS, or the certificate is the company's"}
+    snippets: {type: object, required: [curl, python, java], properties: {curl: {type: string}, python: {type: string}, java: {type: string}}}

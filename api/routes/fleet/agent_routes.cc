@@ -16,6 +16,7 @@
 #include "core/base/proto_json.h"
 #include "core/events/event.pb.h"
 #include "core/model/task_state.h"
+#include "reconcilers/runtime/gateway/table.h"
 
 namespace esaas::api {
 namespace {
@@ -195,6 +196,10 @@ Result<http::Response> list_firewall(Call& call) {
                       {"reachable", present(doors.reachable)},
                       {"guarded", present(doors.guarded)},
                       {"peers", json::array(doors.peers.begin(), doors.peers.end())}};
+    if (foundation.gateways != nullptr) {
+      const model::Gateways& gateways = foundation.gateways->gateways();
+      item["gateway_ports"] = std::to_string(gateways.first_port) + "-" + std::to_string(gateways.last_port);
+    }
     if (!builder.add(name, std::move(item))) break;
   }
   return http::json_response(builder.finish());

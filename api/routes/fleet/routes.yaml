@@ -117,7 +117,44 @@
                       reachable: {type: array, items: {type: object, required: [address, port], properties: {address: {type: string}, port: {type: integer}}}}
                       guarded: {type: array, items: {type: object, required: [address, port], properties: {address: {type: string}, port: {type: integer}}}}
                       peers: {type: array, items: {type: string}}
+                      gateway_ports: {type: string, description: 'FIRST-LAST; closed to tasks, which would reach other tenants there'}
             example: {items: [{cluster: search, group: 1000000012, reachable: [{address: 10.0.0.5, port: 31000}], guarded: [{address: 10.0.0.5, port: 31000}], peers: [10.0.0.5]}]}
+/v1/gateway:
+  get:
+    operationId: get_gateway
+    summary: Get the version of the gateways' table, and their certificates with the keys
+    x-roles: ag
+    x-standby: leader
+    x-no-at: gateways need only what holds now
+    parameters: [serving]
+    responses:
+      '200':
+        description: The version and the certificates; the first is for clients that name no host
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [version, domain]
+              properties:
+                version: {type: string}
+                domain: {type: string}
+                certificates: {type: array, items: {type: object, required: [pem, names], properties: {pem: {type: string}, names: {type: array, items: {type: string}}}}}
+            example: {version: 5f0c1e7a9b3d4c2e8a6f1b0d7c9e3a54, domain: search.example.com}
+/v1/gateway/addresses:
+  get:
+    operationId: list_gateway_addresses
+    summary: List where each port of the gateways leads
+    x-roles: ag
+    x-standby: leader
+    x-no-at: gateways need only what holds now
+    parameters: [wide_limit, cursor]
+    responses:
+      '200':
+        description: The addresses, by port
+        content:
+          application/json:
+            schema: {type: object, required: [items], properties: {next_cursor: {type: string}, items: {type: array, items: {$ref: '#/components/schemas/gateway_address'}}}}
+            example: {items: [{port: 20000, cluster: search, tls: false, timeout_s: 600, names: [search.search.example.com], token: 0b7e4a1c9d2f6e385a0c7b1d4e9f2a63, proxies: [{host: 10.0.0.5, port: 31000}]}]}
 /v1/task-secrets/{ticket}:
   parameters:
     - {name: ticket, in: path, required: true, description: 'From the launch of a task; it works once', schema: {type: string}}

@@ -220,3 +220,23 @@ conditions:
       required: [critical, warning, info]
       properties: {critical: {type: integer}, warning: {type: integer}, info: {type: integer}}
     seq: {type: integer}
+gateway_server:
+  type: object
+  required: [host, port]
+  properties:
+    host: {type: string}
+    port: {type: integer}
+    authorities: {type: string, description: 'In PEM; absent: it speaks plain HTTP'}
+    is_spare: {type: boolean, description: Only while no other answers}
+gateway_address:
+  type: object
+  required: [port, cluster, tls, timeout_s, names, token, proxies]
+  properties:
+    port: {type: integer}
+    cluster: {type: string}
+    tls: {type: boolean}
+    timeout_s: {type: integer}
+    names: {type: array, items: {type: string}}
+    token: {type: string, description: By which the proxies know a gateway}
+    proxies: {type: array, items: {$ref: '#/components/schemas/gateway_server'}}
+    transport: {type: object, properties: {port: {type: integer}, allowed: {type: array, items: {type: string}}, nodes: {type: array, items: {$ref: '#/components/schemas/gateway_server'}}}}

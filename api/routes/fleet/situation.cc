@@ -3,6 +3,7 @@
 #include "api/routes/past_call.h"
 #include "api/routes/visible.h"
 #include "core/definition/outcome.h"
+#include "reconcilers/runtime/gateway/table.h"
 #include "reconcilers/runtime/ha/peers.h"
 #include "reconcilers/runtime/jobs/backup_service.h"
 
@@ -10,6 +11,11 @@ namespace esaas::api {
 namespace {
 
 void add_service_facts(const Foundation& foundation, reports::InstallationFacts& facts) {
+  if (foundation.update_setup) foundation.update_setup(facts.setup);
+  if (foundation.gateways != nullptr) {
+    const bool is_leader = foundation.front.status().mesos_problem != "standby";
+    foundation.gateways->add_findings(foundation.now(), is_leader, facts.setup.findings);
+  }
   if (foundation.backups != nullptr) {
     if (const auto backups = foundation.backups->status(); !backups.failed.empty()) facts.backup_failure = backups.why;
   }

@@ -61,9 +61,10 @@ asio::awaitable<Result<void>> add_evacuation(const Call& call, std::string agent
   using Moved = reconcile::EvacuationFit;
   const std::string any_tenant;
   const Room room = co_await look_at_room(call, any_tenant, agent_id);
-  std::function<Result<Moved>()> judge = [&front = call.foundation.front, room, agent_id, now = call.foundation.now()] {
+  std::function<Result<Moved>()> judge = [&front = call.foundation.front, room, agent_id, now = call.foundation.now(),
+                                          deadline = call.foundation.setup.proxy_move_max] {
     if (room.offers == nullptr) return Moved{reconcile::unknown_fit(room.why_none), {}};
-    return reconcile::fit_of_evacuation(*room.offers, front.picture().clusters, agent_id, now);
+    return reconcile::fit_of_evacuation(*room.offers, front.picture().clusters, agent_id, now, deadline);
   };
   ESAAS_CO_TRY(const Moved moved, co_await call.foundation.reads.run<Moved>(call.exchange, std::move(judge)));
   preview["fit"] = reconcile::json_of(moved.fit);

@@ -15,6 +15,7 @@ ManyPreviews::ManyPreviews(const Call& call)
     : front_(call.foundation.front),
       prices_(price_book_of(*front_.head())),
       now_(call.foundation.now()),
+      proxy_move_max_(call.foundation.setup.proxy_move_max),
       fits_until_(steady_clock::now() + call.foundation.limits.answer_timeout) {}
 
 reconcile::Questions ManyPreviews::questions_for(const Row& row) const {
@@ -38,7 +39,8 @@ Result<ManyPreviews::Row> ManyPreviews::judged(Row row) {
                                        .why_unseen = "the cluster has not answered",
                                        .room = room.offers.get(),
                                        .why_no_room = room.why_none,
-                                       .now = now_};
+                                       .now = now_,
+                                       .proxy_move_max = proxy_move_max_};
   reconcile::Preview preview = row.agents.empty() ? reconcile::as_one(reconcile::preview_each(*row.requests, given))
                                                   : reconcile::preview_of_agents(row.agents, given);
   row.seen.reset();

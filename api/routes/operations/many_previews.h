@@ -51,6 +51,7 @@ class ManyPreviews : public std::enable_shared_from_this<ManyPreviews> {
   const loop::Front& front_;
   const billing::PriceBook prices_;
   const Time now_;
+  const Duration proxy_move_max_;
   const std::chrono::steady_clock::time_point fits_until_;
   std::mutex room_mutex_;  // an OfferSet caches its judgements
   std::optional<Room> room_;

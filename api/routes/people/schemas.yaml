@@ -1,4 +1,4 @@
-role: {type: string, enum: [viewer, operator, billing, admin, searcher]}
+role: {type: string, enum: [viewer, operator, billing, admin, searcher, gateway], description: Only a token can have the role gateway}
 grant:
   type: object
   additionalProperties: false

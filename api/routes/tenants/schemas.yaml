@@ -48,7 +48,7 @@ token:
   additionalProperties: false
   required: [role]
   properties:
-    role: {type: string, enum: [viewer, operator, billing, admin, searcher]}
+    role: {type: string, enum: [viewer, operator, billing, admin, searcher, gateway]}
     tenant: {type: string, description: 'Default: the caller''s tenant; empty: all tenants'}
     description: {type: string, maxLength: 255}
     expires_at: {type: string, description: In 90 days when absent}

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <optional>
 #include <ranges>
+#include <set>
 
 #include "core/base/contains.h"
 #include "core/commands/copies.h"
@@ -16,12 +17,15 @@
 #include "core/state/following.h"
 #include "core/state/security.h"
 #include "reconcilers/clusters/following/carrying.h"
+#include "reconcilers/clusters/following/direct_clients.h"
 #include "reconcilers/clusters/following/failover.h"
 #include "reconcilers/clusters/following/kept_indices.h"
 #include "reconcilers/clusters/following/stage_events.h"
 #include "reconcilers/clusters/following/write_blocks.h"
+#include "reconcilers/clusters/policies/policy_runs.h"
 #include "reconcilers/engines/copy/index_names.h"
 #include "reconcilers/engines/rest/requests.h"
+#include "reconcilers/nodes/proxies/bulks.h"
 #include "reconcilers/nodes/proxies/servers.h"
 #include "reconcilers/nodes/proxies/shielding.h"
 #include "reconcilers/nodes/proxies/upstream.h"
@@ -37,6 +41,8 @@ using command::kCopyIsStalled;
 constexpr std::string_view kBlocks = "Blocks the switch: ";
 constexpr Duration kRetryPause = std::chrono::seconds{5};
 constexpr Duration kProxiesMoveWithin = std::chrono::minutes{1};
+/// The proxies close their last connections meanwhile.
+constexpr Duration kClientsAreToldAfter = std::chrono::seconds{10};
 constexpr std::size_t kFindingsMax = 20;
 /// The source takes no writes while the last pass is repeated.
 constexpr int kBlocksOfAnIndexMax = 3;
@@ -122,7 +128,7 @@ class Follower {
     }
     if (request().has_release() || request().switch_over().force()) return act_at_once();
     switch (next_.stage()) {
-      case model::COPY_STAGE_COPYING: return copy();
+      case model::COPY_STAGE_COPYING: return state::is_guarded(next_) ? guard() : copy();
       case model::COPY_STAGE_FOLLOWING: return follow();
       case model::COPY_STAGE_COMPARING: return compare();
       case model::COPY_STAGE_LAST_PASS: return is_of_url() ? last_pass_of_url() : last_pass();
@@ -181,9 +187,9 @@ class Follower {
   }
 
   /// Whoever waits for the operation sees the holds that name it.
-  void hold_stalled(std::string why, std::vector<model::Figure> basis = {}) {
-    if (operation_) return operation_->hold(kCopyIsStalled, why, std::move(basis));
-    draft_.hold(kCopyIsStalled, "", {std::move(why), std::move(basis)});
+  void hold(std::string_view rule, std::string why, std::vector<model::Figure> basis = {}) {
+    if (operation_) return operation_->hold(rule, why, std::move(basis));
+    draft_.hold(rule, "", {std::move(why), std::move(basis)});
   }
 
   /// A node that hangs still counts as serving, so no standby takes over from it.
@@ -203,17 +209,20 @@ class Follower {
   /// Orders the stage's work once more, after a pause.
   void order() {
     const bool has_failed = report_ != nullptr && !report_->result;
-    if (has_failed) hold_stalled(report_->result.error().detail + way_without_source() + long_attempt());
+    if (has_failed) hold(kCopyIsStalled, report_->result.error().detail + way_without_source() + long_attempt());
     if (report_ != nullptr && !has_failed && !report_->result->troubles.empty()) {
       const auto& troubles = report_->result->troubles;
-      hold_stalled(fmt::format("Some indices cannot be copied. The other indices are copied.\n{}",
-                               fmt::join(shown(troubles), "\n")),
-                   {figure("indices", troubles.size())});
+      hold(kCopyIsStalled,
+           fmt::format("Some indices cannot be copied. The other indices are copied.\n{}",
+                       fmt::join(shown(troubles), "\n")),
+           {figure("indices", troubles.size())});
     }
     const Time due = report_ == nullptr
                          ? view_.now()
                          : report_->ended_at + (has_failed ? kRetryPause : view_.settings().poll_interval);
     if (view_.now() < due) return draft_.check_at(due);
+    draft_.check_soon();
+    if (state::is_guarded(next_)) return draft_.order(guard_order(view_, operation_ ? &operation_->record() : nullptr));
     const auto& queries = request().has_copy() ? request().copy().queries() : request().switch_over().queries();
     CopyOrder order{.queries = {queries.begin(), queries.end()}};
     if (!is_of_url()) order.users = user_changes(*view_.source(), view_.cluster());
@@ -222,7 +231,6 @@ class Follower {
       if (group.count() > 0 && !state::tier_of(group).empty()) order.tiers.emplace_back(state::tier_of(group));
     }
     draft_.order(std::move(order));
-    draft_.check_soon();
   }
 
   /// Null until the stage's work has succeeded.
@@ -286,10 +294,10 @@ class Follower {
   /// It needs nothing of the source, so it is the way on when that is lost (law 14).
   void detach() {
     std::vector<event::Event> events;
+    // A guard's last job may block an index again until the copy has ended.
     if (next_.stage() != model::COPY_STAGE_RESCUING) leave_write_blocks(view_.cluster(), events);
     // A former source still has the write block of its switch.
-    const auto& own =
-        (next_.stage() == model::COPY_STAGE_RESCUING ? next_ : model::Following::default_instance()).blocked();
+    const auto& own = (state::has_own_blocks(next_) ? next_ : model::Following::default_instance()).blocked();
     for (const std::string& part : joined_in_parts({own.begin(), own.end()})) {
       const RequestAnswered answer = operation_->ask(write_block_request("unblock_writes", part, false));
       if (answer.progress == RequestProgress::kWaits) return;
@@ -342,7 +350,10 @@ class Follower {
     if (result == nullptr) return;
     const bool is_whole = result->troubles.empty();
     if (!is_whole && request().has_copy() && wants_switch() && !accepts_differences()) return order();
+    const std::string note = copy::kDirectWritesAreKept;
+    const bool was_written_to = contains(next_.findings(), note);
     keep_findings(*result);
+    if (was_written_to && !contains(next_.findings(), note)) next_.add_findings(note);
     next_.set_source_uuid(result->source_uuid);
     enter(model::COPY_STAGE_FOLLOWING,
           fmt::format("The copy of {1} {2} follows it (documents: {0}).", result->documents, next_.source(),
@@ -357,13 +368,15 @@ class Follower {
            (report_ != nullptr && report_->result && report_->result->troubles.empty());
   }
 
-  /// Once, since such clients may go on for long.
+  /// A former source is blocked again. Any other follower tells of them once, since such clients may go on for long.
   bool tells_of_direct_writes() {
     const std::string note = is_of_url() ? copy::kDirectWritesAreKeptHere : copy::kDirectWritesAreKept;
     if (report_ == nullptr || !report_->result || !contains(report_->result->notes, note)) return false;
-    if (contains(next_.findings(), note)) return false;
-    next_.add_findings(note);
-    enter(model::COPY_STAGE_FOLLOWING, note);
+    const bool is_told = contains(next_.findings(), note);
+    if (!is_told) next_.add_findings(note);
+    if (next_.has_lost_writes()) note_blocks(report_->result->writable);
+    if (is_told && next_.blocked().empty()) return false;
+    enter(next_.blocked().empty() ? model::COPY_STAGE_FOLLOWING : model::COPY_STAGE_COPYING, note);
     return true;
   }
 
@@ -434,7 +447,7 @@ class Follower {
   void last_pass() {
     if (!wants_switch()) return enter(model::COPY_STAGE_UNBLOCKING, "The switch is no longer wanted.");
     if (exceeds_block_limit()) return;
-    if (report_ == nullptr) return order();
+    if (report_ == nullptr) return source_may_get_bulks(view_) ? draft_.check_soon() : order();
     if (!report_->result && report_->result.error().rule == copy::kWritesHaveEnded) return order();
     if (!report_->result) return fail_last_pass(report_->result.error().detail);
     const CopyResult& result = *report_->result;
@@ -478,7 +491,8 @@ class Follower {
     if (!has_failed || view_.now() >= report_->ended_at + kRetryPause) draft_.order({.task = CopyTask::kMark});
     if (has_failed) {
       draft_.check_soon();
-      return hold_stalled(
+      return hold(
+          kCopyIsStalled,
           fmt::format("{0} cannot be marked as the leader: {2} (If it is lost: esaas cluster release {1} --detach "
                       "--confirm {1})",
                       next_.source(), view_.cluster().name(), report_->result.error().detail));
@@ -511,9 +525,38 @@ class Follower {
       next_.mutable_left_behind()->add_items(why);
     }
     next_.set_lost_writes(result->lost_writes);
-    next_.clear_blocked();
+    note_blocks(result->writable);
     next_.clear_source_uuid();
     enter(model::COPY_STAGE_COPYING, std::move(why));
+  }
+
+  void note_blocks(const std::vector<std::string>& indices) {
+    const std::set<std::string> listed(next_.blocked().begin(), next_.blocked().end());
+    for (const std::string& index : indices) {
+      if (!listed.contains(index)) next_.add_blocked(index);
+    }
+  }
+
+  /// To catch up, a former source has to take writes, and then takes those of any client.
+  void guard() {
+    const Duration waited = view_.now() - from_us(next_.since_at_us());
+    if (waited < kProxiesMoveWithin && is_used_by_companions(view_)) return draft_.check_soon();
+    const CopyResult* result = work();
+    if (result != nullptr && !result->direct_clients) {
+      next_.clear_blocked();
+      return enter(model::COPY_STAGE_COPYING, "It catches up with " + next_.source() + ".");
+    }
+    if (result == nullptr) return hold_as_before(view_, draft_, rule::kDirectClientsAreSeen);
+    if (!result->writable.empty()) {
+      note_blocks(result->writable);
+      return enter(model::COPY_STAGE_COPYING, "Indices that were created meanwhile are blocked too.");
+    }
+    if (result->direct_clients->are_seen && waited >= kClientsAreToldAfter) {
+      hold(rule::kDirectClientsAreSeen, why_it_stays_blocked(view_.cluster(), *result->direct_clients));
+    } else {
+      hold_as_before(view_, draft_, rule::kDirectClientsAreSeen);
+    }
+    order();
   }
 
   const View& view_;

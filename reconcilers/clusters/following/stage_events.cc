@@ -74,7 +74,7 @@ std::vector<event::Event> switched(const View& view, bool forced, const std::str
   if (leader.following().has_lag_max_s()) reversed.set_lag_max_s(leader.following().lag_max_s());
   if (leader.following().has_rate_max_mib()) reversed.set_rate_max_mib(leader.following().rate_max_mib());
   for (const std::string& difference : differences) reversed.mutable_left_behind()->add_items(difference);
-  if (leader.following().stage() == model::COPY_STAGE_RESCUING) {
+  if (state::has_own_blocks(leader.following())) {
     leave_write_blocks(leader, events);
   } else {
     *reversed.mutable_blocked() = leader.following().blocked();
@@ -92,7 +92,7 @@ std::vector<event::Event> cluster_released(const View& view) {
   const state::Cluster& cluster = view.cluster();
   std::vector<event::Event> events{stage_changed(cluster, cluster.following(), model::COPY_STAGE_RELEASED,
                                                  "It is released: only its address stays.")};
-  if (cluster.following().stage() != model::COPY_STAGE_RESCUING) leave_write_blocks(cluster, events);
+  if (!state::has_own_blocks(cluster.following())) leave_write_blocks(cluster, events);
   if (cluster.spec().has_policies())
     *events.emplace_back().mutable_policies_changed()->mutable_before() = cluster.spec().policies();
   for (const model::NodeGroup& group : cluster.spec().node_groups()) {

@@ -20,7 +20,7 @@ void leave_write_blocks(const state::Cluster& follower, std::vector<event::Event
   const model::Following& following = follower.following();
   if (following.blocked().empty()) return;
   event::Event& event = events.emplace_back();
-  event.set_cluster(following.stage() == model::COPY_STAGE_RESCUING ? follower.name() : following.source());
+  event.set_cluster(state::has_own_blocks(following) ? follower.name() : following.source());
   *event.mutable_write_blocks_left()->mutable_indices() = following.blocked();
 }
 

@@ -9,6 +9,7 @@
 #include "core/state/following.h"
 #include "core/state/launch_inputs.h"
 #include "core/state/node_files.h"
+#include "core/state/proxies.h"
 #include "reconcilers/before7/recovery_guard.h"
 #include "reconcilers/before7/write_stop.h"
 #include "reconcilers/nodes/proxies/servers.h"
@@ -53,7 +54,8 @@ bool settings_are_in_force(const View& view) {
 bool is_rolled_out(const View& view) {
   const state::Cluster& cluster = view.cluster();
   return !cluster.has_full_restart() && std::ranges::all_of(cluster.nodes(), [&](const Node& node) {
-    return view.has_kind(node) || (!node.has_restart() && state::runs_as_wanted(cluster, node));
+    return view.has_kind(node) || state::is_relieved_proxy(cluster, node) ||
+           (!node.has_restart() && state::runs_as_wanted(cluster, node));
   });
 }
 
@@ -129,6 +131,23 @@ Outcome outcome_of_restart(const model::RestartCluster& request) {
 std::optional<Outcome> outcome_for_companion(const View& view, const model::NodeGroup& group) {
   if (!companions_are_there(view, [&](const model::NodeGroup& one) { return &one == &group; })) return failure_of(view);
   return succeeded("Companion " + group.name() + (group.count() == 0 ? " is removed." : " runs as requested."));
+}
+
+/// It lasts while a proxy stays for its clients, so that this can be overridden, but keeps no other operation waiting.
+std::optional<Outcome> outcome_for_proxies(const View& view) {
+  const state::Cluster& cluster = view.cluster();
+  // Who may come in, they are told together with the servers.
+  if (!companions_are_there(view, state::is_proxy) || !servers_are_followed(view)) return failure_of(view);
+  std::string detail = "The proxies run as requested.";
+  for (const Node& node : cluster.nodes()) {
+    if (!state::is_relieved_proxy(cluster, node)) continue;
+    if (is_out_of_sight(node)) {
+      detail += " " + node.name() + " is unreachable, and keeps its old access rules if it still runs.";
+    } else if (cluster.queued_operations().empty() || !may_run(node)) {
+      return failure_of(view);
+    }
+  }
+  return succeeded(std::move(detail));
 }
 
 std::optional<Outcome> outcome_of_deferred_deletion(const state::Cluster& cluster) {
@@ -224,12 +243,7 @@ std::optional<Outcome> outcome_of(const View& view, const state::Operation& oper
       break;
     case Kind::kKeystore: return outcome_of_keystore(view);
     case Kind::kMove: return outcome_of_move(view);
-    case Kind::kProxies:
-      // Who may come in, they are told together with the servers.
-      if (companions_are_there(view, state::is_proxy) && servers_are_followed(view)) {
-        return succeeded("The proxies run as requested.");
-      }
-      break;
+    case Kind::kProxies: return outcome_for_proxies(view);
     case Kind::kInstallKibana:
       if (companions_are_there(view, state::is_kibana) && kibana_is_served(view)) {
         return succeeded("Kibana runs as requested.");

@@ -83,6 +83,21 @@ bool is_at(const Slot& slot, const Server& server) {
   return slot.backend == server.backend && slot.address == server.address && slot.port == server.port;
 }
 
+bool is_of_kind(const Slot& slot, const Server& server) {
+  return slot.backend == server.backend && slot.name.starts_with(kSpareSlot) == server.is_spare;
+}
+
+/// With a second entry for each node, if the proxy has spare slots.
+std::vector<Server> with_spares(const Standing& standing, std::vector<Server> servers) {
+  if (std::ranges::none_of(standing.slots, [](const Slot& slot) { return slot.name.starts_with(kSpareSlot); }))
+    return servers;
+  for (Server server : std::vector(servers)) {
+    server.is_spare = true;
+    if (server.backend == kElasticsearch) servers.push_back(std::move(server));
+  }
+  return servers;
+}
+
 SlotState state_of(const Server& server) { return server.drained ? SlotState::kDrained : SlotState::kReady; }
 
 std::string_view word_of(SlotState state) {
@@ -108,18 +123,19 @@ class Seats {
     seat_of_.assign(servers.size(), kNone);
     for (std::size_t i = 0; i < servers.size(); ++i) {
       for (std::size_t slot = 0; slot < taken_.size(); ++slot) {
-        if (taken_[slot] || !is_at(standing_.slots[slot], servers[i])) continue;
+        const Slot& candidate = standing_.slots[slot];
+        if (taken_[slot] || !is_of_kind(candidate, servers[i]) || !is_at(candidate, servers[i])) continue;
         take(i, slot);
         break;
       }
     }
   }
   /// False: there is none.
-  bool find(std::size_t server, const std::string& backend) {
+  bool find(std::size_t server, const Server& wanted) {
     std::size_t best = kNone;
     for (std::size_t slot = 0; slot < taken_.size(); ++slot) {
       const Slot& candidate = standing_.slots[slot];
-      if (taken_[slot] || candidate.backend != backend || candidate.state != SlotState::kOff) continue;
+      if (taken_[slot] || !is_of_kind(candidate, wanted) || candidate.state != SlotState::kOff) continue;
       if (best == kNone || candidate.sessions < standing_.slots[best].sessions) best = slot;
     }
     if (best == kNone) return false;
@@ -184,6 +200,7 @@ void change_limits(const Standing& standing, const Orders& orders, std::vector<s
 
 }  // namespace
 
+std::string ask_callers() { return fmt::format("show table {}", kCallersTable); }
 std::string ask_users() { return fmt::format("show map {}", kUsersFile); }
 std::string ask_networks() { return fmt::format("show acl {}", kNetworksFile); }
 std::string ask_doors() { return fmt::format("show map {}", kDoorsFile); }
@@ -213,7 +230,7 @@ Result<std::vector<Slot>> parse_slots(std::string_view answer) {
     slot.state = (*admin & kInMaintenance) != 0 ? SlotState::kOff
                  : (*admin & kDraining) != 0    ? SlotState::kDrained
                                                 : SlotState::kReady;
-    slot.is_up = *operation == kRunning && *health > kPresumedHealth;
+    slot.is_up = !slot.name.starts_with(kSpareSlot) && *operation == kRunning && *health > kPresumedHealth;
     slots.push_back(std::move(slot));
   }
   return slots;
@@ -233,6 +250,7 @@ Result<void> parse_sessions(std::string_view answer, std::vector<Slot>& slots) {
     const auto sessions = number(table.cell(cells, "scur"));
     if (!sessions) return not_understood("sessions");
     slot->sessions = *sessions;
+    if (const auto idle_s = number(table.cell(cells, "lastsess"))) slot->idle = std::chrono::seconds{*idle_s};
   }
   return {};
 }
@@ -247,6 +265,32 @@ Result<std::vector<std::pair<std::string, std::string>>> parse_entries(std::stri
     entries.emplace_back(words[1], words.size() > 2 ? words[2] : std::string_view{});
   }
   return entries;
+}
+
+std::optional<std::map<std::string, Duration, std::less<>>> parse_callers(std::string_view answer) {
+  if (!answer.contains("# table: ")) return std::nullopt;
+  std::map<std::string, Duration, std::less<>> callers;
+  for (const std::string_view line : split(answer, '\n')) {
+    std::string_view caller;
+    std::optional<std::uint32_t> left_ms;
+    for (const std::string_view word : split(line, ' ')) {
+      if (word.starts_with("key=")) caller = word.substr(4);
+      if (word.starts_with("exp=")) left_ms = number(word.substr(4));
+    }
+    if (!caller.empty() && caller != kBulksCaller && left_ms)
+      callers.emplace(caller, kCallersRemembered - std::chrono::milliseconds{*left_ms});
+  }
+  return callers;
+}
+
+std::uint32_t parse_bulks(std::string_view answer) {
+  for (const std::string_view line : split(answer, '\n')) {
+    if (!line.contains(fmt::format(" key={} ", kBulksCaller))) continue;
+    for (const std::string_view word : split(line, ' ')) {
+      if (word.starts_with("conn_cur=")) return number(word.substr(9)).value_or(0);
+    }
+  }
+  return 0;
 }
 
 std::set<std::pair<std::string, std::string>> parse_queries(std::string_view answer) {
@@ -284,23 +328,35 @@ std::vector<std::string> certificate_commands(const Orders& orders) {
           fmt::format("commit ssl cert {}", kCertificateFile)};
 }
 
+std::vector<std::string> hint_commands(const Standing& standing, const Orders& orders) {
+  std::vector<std::string> commands;
+  for (const auto& [door, value] : orders.hints) change_door(standing, door, value, commands);
+  for (const auto& [door, value] : standing.doors) {
+    if (door.starts_with(kGatewayDoors) && !orders.hints.contains(door))
+      commands.push_back(fmt::format("del map {} {}", kDoorsFile, door));
+  }
+  return commands;
+}
+
 Result<std::vector<std::string>> commands_for(const Standing& standing, const Orders& orders) {
   std::vector<std::string> commands;
+  if (orders.defers_bulks) change_door(standing, kBulksDoor, "deferred", commands);
   change_limits(standing, orders, commands);
   change_access(standing, orders, commands);
   if (!orders.cluster.empty()) change_door(standing, kClusterDoor, orders.cluster, commands);
   Seats seats(standing);
-  seats.keep(orders.servers);
+  const std::vector<Server> servers = with_spares(standing, orders.servers);
+  seats.keep(servers);
   std::vector<std::string> arrivals;
   // A secured node may refuse requests just after it joined. While another one serves, it waits for its first check.
   const auto serving =
       orders.certificate.empty() ? std::set<std::string, std::less<>>{} : nodes_that_are_up(standing, orders);
   const bool checks_first = std::ranges::any_of(
       orders.servers, [&](const Server& one) { return !one.drained && serving.contains(one.node); });
-  for (std::size_t i = 0; i < orders.servers.size(); ++i) {
-    const Server& server = orders.servers[i];
+  for (std::size_t i = 0; i < servers.size(); ++i) {
+    const Server& server = servers[i];
     if (!seats.is_seated(i)) {
-      if (!seats.find(i, server.backend)) {
+      if (!seats.find(i, server)) {
         return fail(ErrorCode::kResourceExhausted, "The proxy has no free server slot for " + server.node + ".");
       }
       const Slot& slot = seats.slot_of(i);
@@ -308,7 +364,7 @@ Result<std::vector<std::string>> commands_for(const Standing& standing, const Or
           fmt::format("set server {}/{} addr {} port {}", slot.backend, slot.name, server.address, server.port));
     }
     const Slot& slot = seats.slot_of(i);
-    if (checks_first && slot.state == SlotState::kOff) {
+    if (checks_first && !server.is_spare && slot.state == SlotState::kOff) {
       arrivals.push_back(set_state(slot, SlotState::kDrained));
       arrivals.push_back(fmt::format("set server {}/{} health down", slot.backend, slot.name));
     }
@@ -319,6 +375,9 @@ Result<std::vector<std::string>> commands_for(const Standing& standing, const Or
     const Slot& slot = standing.slots[i];
     if (!seats.is_taken(i) && slot.state != SlotState::kOff) commands.push_back(set_state(slot, SlotState::kOff));
   }
+  // Last, so that no bulk request reaches the blocked cluster.
+  if (!orders.defers_bulks && standing.doors.contains(kBulksDoor))
+    commands.push_back(fmt::format("del map {} {}", kDoorsFile, kBulksDoor));
   return commands;
 }
 

@@ -6,6 +6,7 @@
 
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <string_view>
@@ -22,7 +23,8 @@ struct Server {
   std::string backend = {};  ///< kElasticsearch or kKibana
   std::string address = {};  ///< an IP address: HAProxy resolves no name here
   std::uint32_t port = 0;
-  bool drained = false;  ///< gets nothing new
+  bool drained = false;   ///< gets nothing new
+  bool is_spare = false;  ///< its second, unchecked slot; commands_for adds these
 };
 
 /// All that a proxy is told.
@@ -35,6 +37,9 @@ struct Orders {
   std::string certificate = {};         ///< of a secure proxy: PEM with its key, a secret
   std::string authority = {};           ///< of a secure proxy: PEM, by which it knows its servers
   std::map<std::string, std::string, std::less<>> limits = {};  ///< by their doors (launch.h)
+  /// Doors that depend on no operation. They are set also when the proxy is only asked.
+  std::map<std::string, std::string, std::less<>> hints = {};
+  bool defers_bulks = false;
 };
 
 /// A search that went through a proxy. It holds the user's values, so it is never kept or shown as it is.
@@ -59,8 +64,9 @@ struct Slot {
   std::string address = {};
   std::uint32_t port = 0;
   SlotState state = SlotState::kOff;
-  std::uint32_t sessions = 0;  ///< requests that are under way
-  bool is_up = false;          ///< its health was checked and found well since it is at this address
+  std::uint32_t sessions = 0;         ///< requests that are under way
+  bool is_up = false;                 ///< its health was checked and found well since it is at this address
+  std::optional<Duration> idle = {};  ///< since its last request; absent: it has had none
 };
 
 /// What a proxy says of itself.
@@ -74,6 +80,7 @@ struct Standing {
 // ---- Questions ----
 inline constexpr std::string_view kAskSlots = "show servers state";
 inline constexpr std::string_view kAskSessions = "show stat -1 4 -1";
+std::string ask_callers();
 std::string ask_users();
 std::string ask_networks();
 std::string ask_doors();
@@ -88,6 +95,13 @@ Result<void> parse_sessions(std::string_view answer, std::vector<Slot>& slots);
 /// Keys and values of a map; of a list the values are empty.
 Result<std::vector<std::pair<std::string, std::string>>> parse_entries(std::string_view answer);
 
+/// How long ago each caller sent a request (reconcile::ProxyObservation). Nothing from a proxy that keeps no such
+/// table.
+std::optional<std::map<std::string, Duration, std::less<>>> parse_callers(std::string_view answer);
+
+/// How many bulk requests are under way, from the same answer.
+std::uint32_t parse_bulks(std::string_view answer);
+
 /// Paths and bodies of the recorded searches. None from a proxy that records none.
 std::set<std::pair<std::string, std::string>> parse_queries(std::string_view answer);
 
@@ -96,6 +110,12 @@ std::vector<Search> parse_searches(std::string_view answer);
 
 /// What puts the certificate and the authority of the orders in force; open connections stay.
 std::vector<std::string> certificate_commands(const Orders& orders);
+
+/// What sets the hints of the orders.
+std::vector<std::string> hint_commands(const Standing& standing, const Orders& orders);
+
+/// A proxy starts with its client port closed. Sending this again does nothing.
+inline constexpr std::string_view kOpenPort = "enable frontend clients";
 
 /// What is to be said, in this order, for the proxy to be as wanted. Empty: it is. kResourceExhausted: it has no place
 /// for so many servers.

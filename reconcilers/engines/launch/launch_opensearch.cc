@@ -19,6 +19,7 @@ struct SecurityFile {
   std::string_view content = {};
 };
 
+/// A right that is added here needs an entry in role_additions (rest/security.h), for the clusters that exist.
 constexpr std::array kSecurityFiles{
     SecurityFile{"config", "config", R"(config:
   dynamic:
@@ -35,12 +36,15 @@ constexpr std::array kSecurityFiles{
                         "indices:data/read/search/template*", "indices:data/read/msearch/template"]
   index_permissions:
   - index_patterns: ["*"]
-    allowed_actions: [read, indices_monitor, "indices:admin/get", "indices:admin/mappings/get", "indices:admin/aliases/get"]
+    allowed_actions: [read, indices_monitor, "indices:admin/get", "indices:admin/mappings/get", "indices:admin/aliases/get",
+                      "indices:admin/shards/search_shards", "indices:admin/validate/query*", "indices:admin/analyze*",
+                      "indices:admin/data_stream/get"]
 esaas_writer:
   tenant_permissions: [{tenant_patterns: [global_tenant], allowed_actions: [kibana_all_write]}]
   cluster_permissions: [cluster_composite_ops, cluster_monitor, "indices:data/read/scroll*",
                         "indices:data/read/search/template*", "indices:data/read/msearch/template",
                         "cluster:admin/script/*", "cluster:admin/scripts/painless/execute",
+                        "cluster:admin/search/pipeline/*", "cluster:admin/tasks/cancel",
                         cluster_manage_index_templates, cluster_manage_pipelines]
   index_permissions: [{index_patterns: ["*"], allowed_actions: [indices_all]}]
 esaas_admin:

@@ -11,11 +11,12 @@ namespace esaas::es {
 namespace {
 
 constexpr std::string_view kRolesFile = R"(esaas_reader:
-  cluster: [monitor]
-  indices: [{names: ["*"], privileges: [read, view_index_metadata, monitor]}]
+  cluster: [monitor, "cluster:admin/analyze"]
+  indices: [{names: ["*"], privileges: [read, view_index_metadata, monitor, "indices:admin/analyze*"]}]
   applications: [{application: "kibana-.kibana", privileges: [read], resources: ["*"]}]
 esaas_writer:
-  cluster: [monitor, manage_index_templates, manage_pipeline, manage_ilm, "cluster:admin/script/*"]
+  cluster: [monitor, manage_index_templates, manage_pipeline, manage_ilm, "cluster:admin/script/*",
+            "cluster:admin/analyze", "cluster:admin/tasks/cancel"]
   indices: [{names: ["*"], privileges: [all]}]
   applications: [{application: "kibana-.kibana", privileges: [all], resources: ["*"]}]
 esaas_admin:

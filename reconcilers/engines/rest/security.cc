@@ -14,6 +14,13 @@ std::string_view role_name(model::UserRole role) {
   return role == model::USER_ROLE_WRITER ? "esaas_writer" : "esaas_reader";
 }
 
+SettingRequest adding_request(model::UserRole role, std::string_view list, std::initializer_list<const char*> actions) {
+  std::string body;
+  for (const char* action : actions)
+    body += fmt::format(R"({}{{"op":"add","path":"{}/-","value":"{}"}})", body.empty() ? "[" : ",", list, action);
+  return {"PATCH", fmt::format("/_plugins/_security/api/roles/{}", role_name(role)), body + "]"};
+}
+
 }  // namespace
 
 std::string secret_subject(const model::ClusterUser& user) {
@@ -36,6 +43,14 @@ SettingRequest user_request(const event::ClusterUserChanged& change, std::string
   return {"PUT", users + change.after().name(),
           fmt::format(R"({{{}"{}":["{}"]}})", hash, is_plugin ? "opendistro_security_roles" : "roles",
                       role_name(change.after().role()))};
+}
+
+std::vector<RoleAddition> role_additions() {
+  return {{"reader-1", adding_request(model::USER_ROLE_READER, "/index_permissions/0/allowed_actions",
+                                      {"indices:admin/shards/search_shards", "indices:admin/validate/query*",
+                                       "indices:admin/analyze*", "indices:admin/data_stream/get"})},
+          {"writer-1", adding_request(model::USER_ROLE_WRITER, "/cluster_permissions",
+                                      {"cluster:admin/search/pipeline/*", "cluster:admin/tasks/cancel"})}};
 }
 
 }  // namespace esaas::es

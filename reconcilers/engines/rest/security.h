@@ -3,6 +3,7 @@
 
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "core/events/fwd.h"
 #include "reconcilers/engines/launch/secured.h"
@@ -25,5 +26,13 @@ std::string secret_subject(const model::ClusterUser& user);
 SettingRequest with_hash(const event::ElasticsearchRequestIntended& request, const std::string& hash);
 
 SettingRequest user_request(const event::ClusterUserChanged& change, std::string_view version);
+
+/// Rights that a role of OpenSearch lacks if an older ESaaS began the cluster. The request adds them, and keeps what
+/// the owner has changed in the role. Sent twice, it lists them twice.
+struct RoleAddition {
+  std::string name;  ///< never used again for other rights
+  SettingRequest request;
+};
+std::vector<RoleAddition> role_additions();
 
 }  // namespace esaas::es

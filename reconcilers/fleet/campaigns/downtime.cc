@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/events/event.pb.h"
+#include "core/model/rule_ids.h"
 #include "core/state/campaigns.h"
 #include "core/state/timetable.h"
 #include "reconcilers/nodes/rules/node_rules.h"
@@ -78,6 +79,9 @@ std::string why_not_gone(const View& view, const Node& node) {
   // The volumes of a suspended cluster stay.
   const bool is_wanted = view.cluster().phase() == state::CLUSTER_PHASE_RUNNING && !node.removing();
   if (!state::may_run(node) && !is_wanted) return {};
+  for (const state::Hold& hold : view.cluster().holds()) {
+    if (hold.node() == node.name() && hold.rule() == rule::kClientsUseItsAddress) return hold.why();
+  }
   if (reconcile::is_moving(view, node)) return "The node is moving to another agent.";
   for (const state::Hold& hold : view.cluster().holds()) {
     if (hold.node() == node.name() || hold.rule() == state::kFrozen || hold.rule() == state::kWaitsForWindow)

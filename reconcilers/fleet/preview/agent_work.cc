@@ -9,6 +9,7 @@
 #include "core/model/health.h"
 #include "core/state/transfers.h"
 #include "reconcilers/fleet/preview/outage.h"
+#include "reconcilers/fleet/preview/proxy_addresses.h"
 #include "reconcilers/fleet/preview/restart_time.h"
 #include "reconcilers/nodes/rules/way_off_agent.h"
 #include "reconcilers/plan/facts/shard_facts.h"
@@ -72,8 +73,11 @@ class AgentPreviewer {
     for (const Course::Member& one : course_.restarted) {
       Course alone;
       alone.restarted.push_back(one);
-      const Outage outage = interruption_of(cluster_, cluster_, model::Request(), alone, seen_).outage;
-      if (outage == Outage::kWrites || state::is_proxy(*one.group)) impact_.outage = std::max(impact_.outage, outage);
+      const Interruption stop = interruption_of(cluster_, cluster_, model::Request(), alone, seen_);
+      const bool is_proxy = state::is_proxy(*one.group);
+      if (stop.outage == Outage::kWrites || is_proxy) impact_.outage = std::max(impact_.outage, stop.outage);
+      if (is_proxy) tell(requests_during_restart(cluster_, *one.group));
+      if (is_proxy && !stop.is_known) impact_.unknown.emplace("outage");
       impact_.takes = std::max(impact_.takes, work_.away + kNodeStarts + recovery_of_one(cluster_, *one.group));
       if (state::holds_data(*one.group) && (seen_ == nullptr || !view_.is_known_and_not_red()))
         impact_.unknown.insert({"outage", "data_moved", "address_changed", "seconds"});
@@ -85,6 +89,9 @@ class AgentPreviewer {
       if (state::holds_data(*one.group)) impact_.bytes_min += bytes_on(*one.node);
     }
     impact_.bytes_max = impact_.bytes_min;
+    const auto ending = ending_proxies(course_);
+    for (std::string& sentence : ending_addresses(cluster_, ending, given_.proxy_move_max)) tell(std::move(sentence));
+    if (!ending.empty()) impact_.takes += given_.proxy_move_max;
   }
 
   std::uint64_t bytes_on(const state::Node& node) {

@@ -45,6 +45,12 @@ NamedValues named_values(const model::ProxyAccess& access) {
   NamedValues values;
   if (!users.empty()) values["access.users"] = fmt::format("{}", fmt::join(users, ", "));
   if (!access.allowed().empty()) values["access.allowed"] = fmt::format("{}", fmt::join(access.allowed(), ", "));
+  const model::AddressOptions& address = access.address();
+  if (!address.names().empty()) values["access.address.names"] = fmt::format("{}", fmt::join(address.names(), ", "));
+  if (address.tls()) values["access.address.tls"] = "true";
+  if (address.transport()) values["access.address.transport"] = "true";
+  if (address.request_timeout_s() != 0)
+    values["access.address.request_timeout_s"] = std::to_string(address.request_timeout_s());
   return values;
 }
 
@@ -145,6 +151,8 @@ bool widens_access(const state::Cluster& before, const state::Cluster& after) {
   if (!has_nodes_of(after, state::is_proxy)) return false;
   const model::ProxyAccess& old = before.spec().access();
   const model::ProxyAccess& now = after.spec().access();
+  if ((now.address().transport() && !old.address().transport()) || (old.address().tls() && !now.address().tls()))
+    return true;
   return !has_nodes_of(before, state::is_proxy) || admits_more(old.allowed(), now.allowed(), covers_network) ||
          admits_more(old.users(), now.users(), [](const auto& a, const auto& b) { return a.name() == b.name(); });
 }

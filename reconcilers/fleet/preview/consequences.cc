@@ -13,6 +13,7 @@
 #include "core/model/remote_cluster.h"
 #include "core/model/request.h"
 #include "core/model/upgrade_path.h"
+#include "core/state/addresses.h"
 #include "core/state/companions.h"
 #include "core/state/fleet_state.h"
 #include "core/state/following.h"
@@ -22,6 +23,7 @@
 #include "reconcilers/clusters/following/write_blocks.h"
 #include "reconcilers/fleet/preview/before_after.h"
 #include "reconcilers/fleet/preview/fit_trial.h"
+#include "reconcilers/fleet/preview/proxy_addresses.h"
 #include "reconcilers/nodes/restarts/upgrade_obstacles.h"
 #include "reconcilers/plan/offers/disks.h"
 #include "reconcilers/plan/requests/index_replicas.h"
@@ -76,10 +78,20 @@ const model::NodeGroup& group_of(const state::Cluster& cluster, const std::strin
   return group == nullptr ? model::NodeGroup::default_instance() : *group;
 }
 
+/// They have no data, and wait for no shard.
+Sentences of_companion_restarts(const JudgedChange& change) {
+  const auto& restarted = change.course.restarted;
+  if (restarted.empty()) return {};
+  const auto proxy = std::ranges::find_if(restarted, [](const auto& one) { return state::is_proxy(*one.group); });
+  Sentences sentences = told(restart(restarted.size()) + (restarted.size() == 1 ? "; " : ", one at a time; ") +
+                             change.interruption.words);
+  if (proxy != restarted.end()) add_sentence(sentences, requests_during_restart(change.cluster, *proxy->group));
+  return sentences;
+}
+
 Sentences restart_sentences(const JudgedChange& change) {
-  const std::uint64_t of_engine = change.course.engine_restarts();
-  const std::uint64_t count = of_engine > 0 ? of_engine : change.course.restarted.size();
-  if (count == 0) return {};
+  const std::uint64_t count = change.course.engine_restarts();
+  if (count == 0) return of_companion_restarts(change);
   if (!change.course.all_at_once) {
     return told(restart(count) + (count == 1 ? " with its own data; " : ", one at a time, each with its own data; ") +
                     change.interruption.words,
@@ -235,14 +247,21 @@ Sentences of(const state::Cluster& cluster, const model::CloseIndices&) {
   return sentences;
 }
 
-Sentences of(const state::Cluster& cluster, const model::SetProxies& request) {
+Sentences of(const JudgedChange& change, const model::SetProxies& request) {
+  const state::Cluster& cluster = change.cluster;
   if (request.count() == 0)
     return told("The cluster has no stable address any more: clients must connect to its nodes directly.");
   Sentences sentences = told(fmt::format("The cluster is reached through {} prox{}; no Elasticsearch node restarts.",
                                          request.count(), request.count() == 1 ? "y" : "ies"));
   if (request.count() == 1) add_sentence(sentences, "With a single proxy, clients lose access when its agent is lost.");
-  const model::ProxyAccess& access = request.has_access() ? request.access() : cluster.spec().access();
-  for (const std::string& change : access_changes(cluster.spec().access(), access)) add_sentence(sentences, change);
+  std::ranges::move(of_companion_restarts(change), std::back_inserter(sentences));
+  if (change.course.grows)
+    add_sentence(sentences, "A proxy whose agent has no room for it to grow is replaced, and its address ends.");
+  model::ProxyAccess access = request.has_access() ? request.access() : cluster.spec().access();
+  if (!access.has_address()) *access.mutable_address() = cluster.spec().access().address();
+  if (access.address().transport())
+    add_sentence(sentences, "The port for transport clients bypasses passwords and limits.");
+  for (const std::string& one : access_changes(cluster.spec().access(), access)) add_sentence(sentences, one);
   if (access.users().empty() && !cluster.spec().security()) add_sentence(sentences, "No password is required.");
   if (access.allowed().empty()) add_sentence(sentences, "Every network may reach it.");
   if (!request.limits().users().empty()) add_sentence(sentences, "Each proxy answers 429 to a user beyond its limit.");
@@ -274,7 +293,7 @@ void add_kept(Sentences& sentences, const state::Cluster& cluster) {
   if (cluster.following().stage() == model::COPY_STAGE_RESCUING)
     add_sentence(sentences,
                  "The writes that it took just before the switch are not rescued yet, and are nowhere else. They are "
-                 "rescued first, unless the cluster is red or silent, or the rescue stalls for a minute.");
+                 "rescued first, unless the cluster is red, silent or suspended.");
   if (!names.empty() && !cluster.has_deleted())
     add_sentence(sentences, "What it keeps for a second chance goes with it: " + listed(names) + ".");
 }
@@ -294,6 +313,13 @@ Sentences of(const state::Cluster& cluster, const model::DeleteCluster& request)
                                    "Until then `esaas cluster undelete " + cluster.name() +
                                        "` brings the cluster back, perhaps on other ports.");
   add_address(sentences, cluster, true);
+  if (const std::string_view heir = state::heir_name(cluster); cluster.has_addresses()) {
+    add_sentence(
+        sentences,
+        heir.empty()
+            ? "Its URL at the gateways stops answering."
+            : fmt::format("Its URL at the gateways passes to {}, whose proxies then check the passwords.", heir));
+  }
   add_kept(sentences, cluster);
   add_rescue(sentences, cluster);
   return sentences;
@@ -358,7 +384,10 @@ Sentences of(const state::Cluster& cluster, const model::MoveCluster& request) {
   const auto has_proxies = [](const model::NodeGroup& group) { return state::is_proxy(group) && group.count() > 0; };
   if (std::ranges::none_of(cluster.spec().node_groups(), has_proxies)) {
     add_sentence(sentences, "The cluster has no proxies, so every address that its clients know ends.");
-  } else if (request.release_proxies()) {
+    return sentences;
+  }
+  if (const std::string url = url_stays(cluster); !url.empty()) add_sentence(sentences, url);
+  if (request.release_proxies()) {
     add_sentence(sentences, "The old proxies stop, and their addresses end.");
   } else {
     add_sentence(sentences, "New proxies start there. The old ones serve, and are billed, until they are released.");
@@ -410,6 +439,8 @@ Sentences of_following(const state::Cluster& cluster, const model::Request& requ
     sentences.insert(sentences.end(), differences.begin(), differences.end());
     return sentences;
   }
+  if (request.has_copy() && cluster.has_following())
+    return told("It catches up with " + source + " when no client uses its nodes directly.");
   Sentences sentences;
   if (request.has_copy())
     add_sentence(sentences, "The indices of " + source + " are copied while it takes writes. The copy fails if " +
@@ -466,7 +497,7 @@ Sentences of_active(model::ActiveKind kind, const JudgedChange& change) {
     case Kind::kKeystore:
       if (!course.restarted.empty()) return restart_sentences(change);
       return told("The nodes reload their keystores; none restarts.");
-    case Kind::kProxies: return of(cluster, request.proxies());
+    case Kind::kProxies: return of(change, request.proxies());
     case Kind::kInstallKibana: return told("1 node of Kibana starts; no Elasticsearch node restarts.");
     case Kind::kSecurity: return of(change, request.security());
     case Kind::kMove: return of(cluster, request.move());

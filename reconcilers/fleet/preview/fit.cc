@@ -8,6 +8,7 @@
 #include "core/model/resources.h"
 #include "core/state/fleet_state.h"
 #include "core/state/node_facts.h"
+#include "reconcilers/fleet/preview/proxy_addresses.h"
 
 namespace esaas::reconcile {
 namespace {
@@ -148,6 +149,15 @@ std::string room_for(std::uint32_t count) {
                     : fmt::format("It fits: the agents have room for {}.", count_of_nodes(count));
 }
 
+/// Of a node that leaves its agent.
+std::vector<std::string> fate_of_address(const state::Cluster& cluster, const state::Node& node, Duration deadline) {
+  const model::NodeGroup* group = state::find_group(cluster.spec(), node.group());
+  if (group == nullptr || !state::is_proxy(*group) || cluster.phase() != state::CLUSTER_PHASE_RUNNING) return {};
+  if (!node.place().roams()) return ending_addresses(cluster, {&node}, deadline);
+  return {fmt::format("{}/{} restarts on another machine, and keeps its address.", cluster.name(), node.name()),
+          requests_during_restart(cluster, *group)};
+}
+
 }  // namespace
 
 Fit unknown_fit(const std::string& why) {
@@ -184,7 +194,8 @@ Fit fit_of(const OfferSet& room, const state::Cluster& after, bool has_single_co
   return fit;
 }
 
-EvacuationFit fit_of_evacuation(const OfferSet& room, SharedClusters clusters, const std::string& agent_id, Time now) {
+EvacuationFit fit_of_evacuation(const OfferSet& room, SharedClusters clusters, const std::string& agent_id, Time now,
+                                Duration proxy_move_max) {
   const auto is_there = [&](const state::Node& node) {
     return state::has_place(node) && node.place().agent_id() == agent_id && !node.removing();
   };
@@ -198,6 +209,7 @@ EvacuationFit fit_of_evacuation(const OfferSet& room, SharedClusters clusters, c
     for (state::Node& node : *cluster.mutable_nodes()) {
       if (!is_there(node)) continue;
       const std::string name = cluster.name() + "/" + node.name();
+      std::vector<std::string> of_address = fate_of_address(cluster, node, proxy_move_max);
       GroupFit lack;
       nodes += cluster.phase() == state::CLUSTER_PHASE_SUSPENDED ? 0U : 1U;
       if (cluster.phase() == state::CLUSTER_PHASE_SUSPENDED) {
@@ -208,6 +220,7 @@ EvacuationFit fit_of_evacuation(const OfferSet& room, SharedClusters clusters, c
         ++waiting;
         result.consequences.push_back(fmt::format("{} has to stay until there is room. {}", name, why_no_room(lack)));
       }
+      std::ranges::move(of_address, std::back_inserter(result.consequences));
     }
   }
   if (nodes > 0) {

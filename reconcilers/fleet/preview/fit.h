@@ -39,6 +39,7 @@ struct EvacuationFit {
 };
 
 /// Of moving all nodes off the agent, which is evacuated in `room`.
-EvacuationFit fit_of_evacuation(const OfferSet& room, SharedClusters clusters, const std::string& agent_id, Time now);
+EvacuationFit fit_of_evacuation(const OfferSet& room, SharedClusters clusters, const std::string& agent_id, Time now,
+                                Duration proxy_move_max);
 
 }  // namespace esaas::reconcile

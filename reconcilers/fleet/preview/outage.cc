@@ -4,6 +4,7 @@
 
 #include "core/base/contains.h"
 #include "core/model/capabilities.h"
+#include "core/state/addresses.h"
 #include "core/state/fleet_state.h"
 #include "reconcilers/before7/write_stop.h"
 #include "reconcilers/fleet/preview/write_block.h"
@@ -70,8 +71,11 @@ Interruption of_restarts(const state::Cluster& cluster, const Course& course, co
     return {Outage::kFull, "the cluster is unavailable while its only master restarts."};
   if (masters == 2 && restarts_a_voter(course, seen))
     return {Outage::kFull, "the cluster is unavailable meanwhile, since one of two masters is no majority."};
-  if (wanted_nodes(cluster, state::is_proxy) == 1 && has_one_that(course.restarted, state::is_proxy))
-    return {Outage::kFull, "the cluster is unavailable while its only proxy restarts."};
+  if (wanted_nodes(cluster, state::is_proxy) == 1 && has_one_that(course.restarted, state::is_proxy)) {
+    if (cluster.addresses().items().empty())
+      return {Outage::kFull, "the cluster is unavailable while its only proxy restarts."};
+    return {Outage::kFull, "the address of the only proxy is unavailable meanwhile.", false};
+  }
   if (has_one_that(course.restarted, state::holds_data)) return of_data_restarts(cluster, course, seen);
   return {Outage::kNone, "the cluster stays available."};
 }
@@ -106,6 +110,7 @@ bool changes_address(const state::Cluster& before, const state::Cluster& after, 
   };
   const bool stops = before.phase() == state::CLUSTER_PHASE_RUNNING && after.phase() == state::CLUSTER_PHASE_SUSPENDED;
   if (stops && !has_proxies && wanted_nodes(before, only_coordinates) > 0) return true;
+  if (before.has_addresses() && state::serves_tls(before) != state::serves_tls(after)) return true;
   return before.spec().security() != after.spec().security() || has_one_that(course.replaced, is_used) ||
          has_one_that(course.removed, is_used);
 }

@@ -16,6 +16,7 @@
 #include "reconcilers/fleet/preview/contents_outlook.h"
 #include "reconcilers/fleet/preview/deletions.h"
 #include "reconcilers/fleet/preview/outlook.h"
+#include "reconcilers/fleet/preview/proxy_addresses.h"
 #include "reconcilers/fleet/preview/restart_time.h"
 #include "reconcilers/fleet/preview/write_block.h"
 #include "reconcilers/nodes/restarts/upgrade_obstacles.h"
@@ -77,7 +78,9 @@ class Previewer {
     judge_obstacles();
     judge_data();
     judge_time();
+    if (request_.proxies().count() > 0) judge_proxies();
     tell_all(write_block_outlook(before_, request_, given_.meter));
+    if (!given_.direct_clients.empty() && model::is_about_following(request_)) tell(given_.direct_clients);
     impact_.access_widened = !request_.has_create() && widens_access(before_, result_.after);
     const bool is_upgrade =
         request_.has_upgrade() && model::is_older(before_.spec().version(), request_.upgrade().version());
@@ -115,6 +118,14 @@ class Previewer {
     const std::uint64_t moved = request_.has_move() ? course_.replaced.size() : 0;
     result_.nodes = {course_.restarted.size() + course_.replaced.size() - moved, course_.added + moved,
                      course_.removed.size() + moved, course_.all_at_once};
+  }
+
+  /// Replacements take turns, and proxies that only leave do not.
+  void judge_proxies() {
+    const auto ending = ending_proxies(course_);
+    tell_all(ending_addresses(before_, ending, given_.proxy_move_max));
+    if (!ending.empty())
+      impact_.takes += given_.proxy_move_max * (std::ssize(course_.replaced) + (course_.removed.empty() ? 0 : 1));
   }
 
   /// A misspelt `unlike` is kept by every node, and so would pass for a success.

@@ -1,12 +1,15 @@
 #include "reconcilers/fleet/preview/write_block.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 
 #include "core/base/time.h"
 #include "core/model/remote_cluster.h"
+#include "core/model/rule_ids.h"
 #include "core/state/following.h"
+#include "reconcilers/engines/rest/http_clients.h"
 
 namespace esaas::reconcile {
 namespace {
@@ -15,6 +18,7 @@ namespace {
 constexpr int kMasterRequests = 20;
 /// For the log's commits and the proxies' move.
 constexpr Duration kHandover = std::chrono::seconds{1};
+constexpr Duration kClientsAreRecentFor = std::chrono::minutes{1};
 
 }  // namespace
 
@@ -38,6 +42,41 @@ std::vector<std::string> write_block_outlook(const state::Cluster& cluster, cons
   return {estimate,
           fmt::format("If the switch has not committed after {}, the block is lifted and the copy keeps following.",
                       to_text(limit))};
+}
+
+std::string cluster_with_direct_clients(const state::Cluster& cluster, const model::Request& request) {
+  if (request.has_release()) return request.release().detach() ? "" : cluster.name();
+  if (state::is_guarded(cluster.following()) && request.has_copy()) return cluster.name();
+  if (request.has_copy()) return model::is_url(request.copy().source()) ? "" : request.copy().source();
+  // A switch is forced when its source does not answer.
+  return switch_blocks_writes(cluster, request) ? cluster.following().source() : "";
+}
+
+Questions questions_about_clients() {
+  Questions questions;
+  questions.definitions.emplace_back(es::kHttpClientsPath);
+  return questions;
+}
+
+std::string direct_clients_outlook(const state::Cluster& cluster, const state::Cluster& used, const Observation* seen) {
+  const auto held = std::ranges::find(used.holds(), rule::kDirectClientsAreSeen, &state::Hold::rule);
+  if (held != used.holds().end()) return held->why().substr(0, held->why().find('\n'));
+  std::set<std::string> own_hosts;
+  for (const state::Cluster* one : {&cluster, &used}) state::add_companion_hosts(*one, own_hosts);
+  const bool has_answer = seen != nullptr && seen->definitions.contains(es::kHttpClientsPath);
+  const auto clients = es::parse_http_clients(has_answer ? seen->definitions.at(es::kHttpClientsPath) : "",
+                                              kClientsAreRecentFor, own_hosts);
+  if (!clients) return fmt::format("It is not known which clients use the nodes of {} directly.", used.name());
+  if (!clients->has_names) {
+    return fmt::format(
+        "Open connections to the nodes of {}: {}. Its engine does not tell those of direct clients from those of "
+        "ESaaS and the proxies.",
+        used.name(), clients->open);
+  }
+  if (clients->names.empty())
+    return fmt::format("No client has used the nodes of {} directly in the last minute.", used.name());
+  return fmt::format("These clients use the nodes of {} directly, and would not be moved: {}.", used.name(),
+                     fmt::join(clients->names, ", "));
 }
 
 }  // namespace esaas::reconcile

@@ -65,7 +65,7 @@ constexpr auto kConditionTypes = [] {
       {kNoStandby, "no_standby", kWarning, kReports, {"Start a second controller with the same [ha]."}, "standby"},
       {kBackupFailed, "backup_failed", kWarning, kReports, {"Remove the cause, and run: esaas backup take"}, "backups"},
       {kCertificateExpires, "certificate_expires", kWarning, kReports,
-       {"Renew http.tls.certificate_file, and restart the controller."}, "certificates"},
+       {"Replace the files of [http.tls]. No restart is needed."}, "certificates"},
       {kSinkStalled, "sink_stalled", kWarning, kReports,
        {"Check the receiver. No event is lost meanwhile.", "esaas sink show {name}"}},
       {kQuotaRefused, "quota_refused", kWarning, kReports,

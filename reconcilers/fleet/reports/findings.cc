@@ -9,6 +9,7 @@
 #include "core/model/address.h"
 #include "core/model/capabilities.h"
 #include "core/model/platforms.h"
+#include "core/state/addresses.h"
 #include "core/state/fleet_state.h"
 #include "core/state/following.h"
 #include "core/state/node_facts.h"
@@ -85,6 +86,21 @@ void add_open_door(const Setup& setup, const state::Cluster& cluster, std::vecto
                           : "Set up the firewall (isolation.firewall), or copy it to an engine with security."});
 }
 
+void add_unserved_address(const state::Cluster& cluster, std::vector<Finding>& findings) {
+  const auto proxies = state::current_proxies(cluster);
+  if (proxies.empty() || cluster.phase() != state::CLUSTER_PHASE_RUNNING || !state::wants_proxies(cluster)) return;
+  if (state::own_address(cluster) == nullptr) {
+    findings.push_back({"address", cluster.name(), "It has no address, because every port of the gateways is taken.",
+                        "Raise gateway.last_port, and restart the controller."});
+  }
+  for (const state::Node* proxy : proxies) {
+    if (proxy->task().inputs().serves_gateways()) continue;
+    return findings.push_back({"address", cluster.name(),
+                               "The gateways cannot use proxies that an older version started.",
+                               restart_of(cluster, *proxy)});
+  }
+}
+
 }  // namespace
 
 std::string restart_of(const state::Cluster& cluster, const state::Node& node) {
@@ -105,6 +121,7 @@ void add_cluster_findings(const Setup& setup, const loop::Picture& fleet, std::v
   for (const auto& cluster : fleet.clusters) {
     if (confines) add_unconfined(*cluster, setup.isolation.firewall, findings);
     add_refused_settings(*cluster, findings);
+    if (setup.has_gateways) add_unserved_address(*cluster, findings);
     if (!setup.isolation.firewall) add_open_door(setup, *cluster, findings);
   }
 }

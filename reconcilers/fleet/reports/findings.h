@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "core/model/platforms.h"
 #include "core/state/isolation.h"
 #include "reconcilers/loop/front.h"
 
@@ -28,6 +29,9 @@ struct Setup {
   std::set<std::string> secured = {};               ///< the engines of the catalogue that have security
   std::optional<Time> certificate_expires_at = {};  ///< of the API
   std::vector<Finding> findings = {};
+  Duration proxy_move_max = std::chrono::minutes{15};  ///< for previews
+  bool has_gateways = false;
+  model::Platforms platforms = {};
 };
 
 /// The command that restarts the node, with others.

@@ -50,6 +50,7 @@ void add_obstacles(HoldClasses& classes) {
   add({kClosedIndicesDoNotMove}, {"Open or delete the closed indices."});
   add({kKeepsLastStartedCopy}, {"Wait for the shard's replica, or add one."});
   add({kSourceIsDown, kStandbyIsBehind}, {"Bring the source back, or force the switch and lose its last writes."});
+  add({kClientsUseItsAddress, kDirectClientsAreSeen}, {"Move those clients to the cluster's address."});
   add({kWritersAreNotStopped}, {"Block the writes at the source."});
   add({kSideOperationWaitsForResume},
       {"Resume the cluster, or cancel the operation.", "esaas cluster resume {cluster}"});
@@ -93,6 +94,7 @@ HoldClasses make_hold_classes() {
       {kSideOperationPaused, {kWaiting, {when_paused.text}}},
   };
   for (const char* step : {kAllNodesStopFirst,
+                           kAnotherProxyServes,
                            kCompanionDoesNotAnswer,
                            kCompanionWaitsForCluster,
                            kDataNodesBeforeMasters,
@@ -144,6 +146,8 @@ bool is_normal_step(const state::Hold& hold, const state::Cluster& cluster, cons
   if (hold.rule() == rule::kWaitsForOwnAgent || hold.rule() == rule::kWaitsForKeptVolume ||
       hold.rule() == rule::kWaitsForRoomToGrow)
     return now - from_us(hold.since_at_us()) < kOfferPatience;
+  // Gateways move on by themselves. Other clients need a person.
+  if (hold.rule() == rule::kClientsUseItsAddress) return now - from_us(hold.since_at_us()) < kOfferPatience;
   if (!class_of(hold).is_step) return false;
   if (cluster.transfers().shards().stalled() || cluster.transfers().snapshot().stalled()) return false;
   // A copy may take days, and has a rule of its own for a stall.

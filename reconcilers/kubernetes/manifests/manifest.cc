@@ -1,5 +1,6 @@
 #include "reconcilers/kubernetes/manifests/manifest.h"
 
+#include "core/model/platforms.h"
 #include "core/state/isolation.h"
 
 namespace esaas::kubernetes {
@@ -7,7 +8,7 @@ namespace esaas::kubernetes {
 namespace json = boost::json;
 
 std::string Owner::space() const {
-  return namespace_of(options.namespace_prefix, state::unshared_tenant_name(cluster));
+  return model::namespace_of(options.namespace_prefix, state::unshared_tenant_name(cluster));
 }
 
 json::object manifest_of(const Owner& owner, Kind kind, const std::string& name, const std::string& place) {

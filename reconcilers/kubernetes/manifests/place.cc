@@ -2,6 +2,7 @@
 
 #include <boost/json/array.hpp>
 
+#include "core/base/network.h"
 #include "core/state/kept.h"
 #include "core/state/network_trial.h"
 #include "core/state/node_facts.h"
@@ -20,6 +21,11 @@ json::object manifest_of_place(const Owner& owner, Kind kind, const state::Node&
   return manifest;
 }
 
+void make_balancer(const json::object& guard, json::object& spec) {
+  spec["type"] = "LoadBalancer";
+  for (const auto& member : guard) spec[member.key()] = member.value();
+}
+
 }  // namespace
 
 json::object service_manifest(const Owner& owner, const state::Node& node, const std::string& address) {
@@ -29,8 +35,33 @@ json::object service_manifest(const Owner& owner, const state::Node& node, const
   if (state::is_transient(node)) labels_in(manifest)[kPurposeLabel] = purpose;
   json::object spec = route_to(object_name(node.place().volume_id()), purpose);
   spec["ipFamilies"] = json::array{"IPv4"};
-  if (owner.options.has_load_balancers) spec["type"] = "LoadBalancer";
-  if (!address.empty()) spec[owner.options.has_load_balancers ? "loadBalancerIP" : "clusterIP"] = address;
+  if (owner.options.has_load_balancers) make_balancer(guard_of_places(owner.options), spec);
+  // A host name cannot be asked for.
+  if (Network::parse(address)) spec[owner.options.has_load_balancers ? "loadBalancerIP" : "clusterIP"] = address;
+  manifest["spec"] = std::move(spec);
+  return manifest;
+}
+
+json::object guard_of_places(const Options& options) {
+  // Ranges in the spec would take the place of those that the operator has chosen.
+  if (options.service_annotations.contains("service.beta.kubernetes.io/load-balancer-source-ranges"))
+    return guard_of({});
+  // Nodes reach each other at their balancers' addresses, and kube-proxy applies the ranges to Pods too.
+  std::vector<std::string> networks = options.admitted_networks;
+  networks.insert(networks.end(), options.pod_networks.begin(), options.pod_networks.end());
+  return guard_of(networks);
+}
+
+json::object cluster_service_manifest(const Owner& owner, const std::string& name) {
+  json::object manifest = manifest_of(owner, Kind::kService, name, owner.cluster.name() + ".");
+  annotations_in(manifest)[kServiceAnnotation] = name + "." + owner.space();
+  for (const auto& [key, value] : owner.options.cluster_service_annotations)
+    annotations_in(manifest).emplace(key, value);
+  json::object spec = route_to_proxies(owner.cluster.name());
+  spec["ipFamilies"] = json::array{"IPv4"};
+  spec["type"] = "ClusterIP";
+  const auto& allowed = owner.cluster.spec().access().allowed();
+  if (owner.options.has_cluster_load_balancers) make_balancer(guard_of({allowed.begin(), allowed.end()}), spec);
   manifest["spec"] = std::move(spec);
   return manifest;
 }

@@ -1,5 +1,5 @@
 #pragma once
-// The objects that last as long as a place does, and the budget of its cluster. Pure.
+// The objects that last as long as a place does, and the budget and the Services of its cluster. Pure.
 
 #include "reconcilers/kubernetes/manifests/manifest.h"
 
@@ -7,6 +7,12 @@ namespace esaas::kubernetes {
 
 /// `address` empty: any.
 boost::json::object service_manifest(const Owner& owner, const state::Node& node, const std::string& address);
+
+/// Whom the balancer of a place admits: members of its spec.
+boost::json::object guard_of_places(const Options& options);
+
+/// It leads to the owner's ready proxies. `name` is one of state::services_wanted_by.
+boost::json::object cluster_service_manifest(const Owner& owner, const std::string& name);
 
 boost::json::object claim_manifest(const Owner& owner, const state::Node& node);
 

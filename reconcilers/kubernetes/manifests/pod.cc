@@ -5,6 +5,7 @@
 #include <boost/json/serialize.hpp>
 
 #include "core/state/node_facts.h"
+#include "reconcilers/companions/haproxy/launch.h"
 #include "reconcilers/kubernetes/manifests/affinity.h"
 #include "reconcilers/kubernetes/manifests/place.h"
 #include "reconcilers/kubernetes/manifests/start_script.h"
@@ -95,9 +96,23 @@ json::object claimed(const char* name, const std::string& claim) {
   return {{"name", name}, {"persistentVolumeClaim", json::object{{"claimName", claim}}}};
 }
 
+/// The cluster's Service sends connections to a proxy from when it is ready until it is deleted. Machines and balancers
+/// learn of the deletion a moment later, so the proxy goes on listening for that long. Returns those seconds.
+std::uint32_t add_proxy_gates(const model::LaunchInputs& inputs, json::object& container) {
+  constexpr std::uint32_t kUnroutedWithinS = 5;
+  if (inputs.serves_gateways()) {
+    const json::object question{
+        {"path", haproxy::kReadyPath}, {"port", kHttpPort}, {"scheme", inputs.secure() ? "HTTPS" : "HTTP"}};
+    container["readinessProbe"] = json::object{{"httpGet", question}, {"periodSeconds", 2}, {"timeoutSeconds", 2}};
+  }
+  const json::object pause{{"sleep", json::object{{"seconds", kUnroutedWithinS}}}};
+  container["lifecycle"] = json::object{{"preStop", pause}};
+  return kUnroutedWithinS;
+}
+
 }  // namespace
 
-std::string digest_of(const json::object& affinity) { return short_digest(serialize(affinity)); }
+std::string digest_of(const json::object& affinity) { return model::short_digest(serialize(affinity)); }
 
 json::object placeholder_manifest(const PodSubject& subject) {
   const std::string name = object_name(subject.node.place().volume_id());
@@ -141,6 +156,8 @@ json::object task_manifest(const PodSubject& subject, const model::LaunchSpec& l
   container["volumeMounts"] = std::move(mounts);
   if (program_of(subject.owner.cluster, node) != "companion")
     container["readinessProbe"] = json::object{{"tcpSocket", json::object{{"port", kHttpPort}}}, {"periodSeconds", 5}};
+  const bool is_proxy = program_of(subject.owner.cluster, node) == "proxy";
+  const std::uint32_t pause_s = is_proxy ? add_proxy_gates(node.task().inputs(), container) : 0;
 
   const bool is_rehearsal = state::is_transient(node);
   json::object manifest =
@@ -151,7 +168,7 @@ json::object task_manifest(const PodSubject& subject, const model::LaunchSpec& l
   json::object& spec = manifest["spec"].as_object();
   spec["volumes"] = std::move(volumes);
   // With 0 the API server would forget the Pod before its process has ended.
-  spec["terminationGracePeriodSeconds"] = std::max((launch.kill_grace_ms() + 999) / 1000, 1U);
+  spec["terminationGracePeriodSeconds"] = pause_s + std::max((launch.kill_grace_ms() + 999) / 1000, 1U);
   return manifest;
 }
 

@@ -1,9 +1,8 @@
 #include "reconcilers/kubernetes/objects/names.h"
 
-#include <algorithm>
 #include <array>
 
-#include "core/base/hash.h"
+#include "core/model/platforms.h"
 
 namespace esaas::kubernetes {
 namespace {
@@ -20,15 +19,6 @@ constexpr std::array<KindNames, 11> kKindNames{{{"v1", "Namespace", "namespaces"
                                                 {"v1", "Secret", "secrets"},
                                                 {"v1", "Event", "events"}}};
 
-/// With a dash and a digest it is a DNS label, of at most 63 characters.
-constexpr std::size_t kStemMax = 50;
-
-std::string with_digest(std::string stem, std::string_view of) {
-  stem.resize(std::min(stem.size(), kStemMax));
-  std::ranges::replace(stem, '.', '-');
-  return stem + "-" + short_digest(of);
-}
-
 std::string cluster_and_node(std::string_view id) { return std::string(id.substr(0, id.find('.', id.find('.') + 1))); }
 
 }  // namespace
@@ -43,19 +33,12 @@ std::string path_of(Kind kind, std::string_view space, std::string_view name) {
   return name.empty() ? path : path.append("/").append(name);
 }
 
-std::string namespace_of(std::string_view prefix, std::string_view tenant) {
-  std::string name = std::string(prefix) + "-" + std::string(tenant);
-  return tenant.contains('.') ? with_digest(std::move(name), tenant) : name;
-}
-
-std::string object_name(std::string_view id) { return with_digest(cluster_and_node(id), id); }
+std::string object_name(std::string_view id) { return model::label_with_digest(cluster_and_node(id), id); }
 
 std::string growth_name(std::string_view place) {
-  return with_digest(cluster_and_node(place) + "-growth", std::string(place) + " growth");
+  return model::label_with_digest(cluster_and_node(place) + "-growth", std::string(place) + " growth");
 }
 
 std::string_view cluster_of(std::string_view id) { return id.substr(0, id.find('.')); }
-
-std::string short_digest(std::string_view text) { return to_hex(to_bytes(blake2b_256(text)).substr(0, 6)); }
 
 }  // namespace esaas::kubernetes

@@ -23,7 +23,8 @@ inline constexpr char kRehearsalPurpose[] = "rehearsal";
 inline constexpr char kPlaceAnnotation[] = "esaas/place";  ///< of what belongs to a whole cluster: "CLUSTER."
 inline constexpr char kTaskAnnotation[] = "esaas/task";
 inline constexpr char kPlatformAnnotation[] = "esaas/platform";
-inline constexpr char kAffinityAnnotation[] = "esaas/affinity";             ///< a digest, since it cannot be changed
+inline constexpr char kServiceAnnotation[] = "esaas/service";    ///< NAME.NAMESPACE of a cluster's: a copy has another
+inline constexpr char kAffinityAnnotation[] = "esaas/affinity";  ///< a digest, since it cannot be changed
 inline constexpr char kReclaimPolicyAnnotation[] = "esaas/reclaim-policy";  ///< of a volume, before it was retained
 
 inline constexpr char kHostnameLabel[] = "kubernetes.io/hostname";
@@ -58,17 +59,11 @@ const KindNames& names_of(Kind kind);
 /// Of all objects of the kind, of those in a namespace, or of one.
 std::string path_of(Kind kind, std::string_view space = {}, std::string_view name = {});
 
-/// `tenant` is state::unshared_tenant_name.
-std::string namespace_of(std::string_view prefix, std::string_view tenant);
-
 /// For the id of a place or a task: its cluster and node, and a digest. Valid for every kind of object.
 std::string object_name(std::string_view id);
 /// Of the placeholder for what a place grows by.
 std::string growth_name(std::string_view place);
 
 std::string_view cluster_of(std::string_view id);
-
-/// Twelve hexadecimal digits.
-std::string short_digest(std::string_view text);
 
 }  // namespace esaas::kubernetes

@@ -70,6 +70,15 @@ reconcile::Quantities amounts_at(const json::value& from, JsonPath path) {
   return {.cpus_milli = milli_of(text_at(amounts, {"cpu"})), .mem_mib = mib_of(text_at(amounts, {"memory"}))};
 }
 
+std::string address_of_balancer(const json::value& service) {
+  for (const char* form : {"ip", "hostname"}) {
+    for (const json::value& ingress : array_at(service, {"status", "loadBalancer", "ingress"})) {
+      if (std::string address = text_at(ingress, {form}); !address.empty()) return address;
+    }
+  }
+  return {};
+}
+
 bool is_void(const json::value& value) {
   return value.is_null() || (value.is_array() && value.get_array().empty()) ||
          (value.is_object() &&
@@ -154,11 +163,20 @@ void read_object(const json::value& object, Claim& into) {
 }
 
 void read_object(const json::value& object, Service& into) {
-  into.address = string_at(object, {"spec", "type"}) == "LoadBalancer"
-                     ? text_at(item_at(json_at(object, {"status", "loadBalancer", "ingress"}), 0), {"ip"})
-                     : text_at(object, {"spec", "clusterIP"});
+  const json::object& spec = object_at(object, {"spec"});
+  const bool is_balancer = string_at(spec, {"type"}) == "LoadBalancer";
+  into.address = is_balancer ? address_of_balancer(object) : text_at(spec, {"clusterIP"});
   into.purpose = text_at(object, {"metadata", "labels", kPurposeLabel});
-  into.repair = repair_of_route(object);
+  for (const char* member : {kTrafficPolicy, kSourceRanges}) {
+    if (is_balancer) into.guard[member] = json_at(spec, {member});
+  }
+  if (!into.meta.place.empty() && !into.meta.place.ends_with('.')) {
+    into.repair = repair_of_route(object);
+    return;
+  }
+  const json::object metadata{{"labels", object_at(object, {"metadata", "labels"})},
+                              {"annotations", object_at(object, {"metadata", "annotations"})}};
+  into.whole = {{"metadata", metadata}, {"spec", spec}};
 }
 
 void read_object(const json::value& object, Declared& into) { into.spec = json_at(object, {"spec"}); }

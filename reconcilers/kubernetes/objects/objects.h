@@ -93,9 +93,11 @@ struct Claim {
 
 struct Service {
   Meta meta;
-  std::string address;         ///< empty until it has one
+  std::string address;         ///< an IP address, or a balancer's host name if it gives none; empty until it has one
   std::string purpose;         ///< empty for that of a node
-  boost::json::object repair;  ///< service_route.h
+  boost::json::object repair;  ///< of that of a place: service_route.h
+  boost::json::object guard;   ///< of a balancer: the members of its spec that guard_of sets; else empty
+  boost::json::object whole;   ///< of one that is no place's: its spec, labels and annotations
   bool operator==(const Service&) const = default;
 };
 

@@ -27,6 +27,7 @@ std::set<std::string> places_without_node(const Round& round, const state::Clust
   add(round.cache.claims);
   add(round.cache.volumes);
   add(round.cache.services);
+  places.erase(all);  // the cluster's own Services
   for (const state::OrphanRelease& release : round.fleet().head.orphan_releases()) {
     if (release.cluster() == round.cluster && round.is_here(release.agent_id())) places.insert(release.volume_id());
   }

@@ -8,6 +8,7 @@
 #include "reconcilers/kubernetes/manifests/affinity.h"
 #include "reconcilers/kubernetes/manifests/place.h"
 #include "reconcilers/kubernetes/manifests/pod.h"
+#include "reconcilers/kubernetes/objects/service_route.h"
 #include "reconcilers/kubernetes/platform/volumes.h"
 
 namespace esaas::kubernetes {
@@ -113,9 +114,12 @@ void add_confirmation(Round& round, const Subject& subject, Events& events) {
 /// It asks for the address that the place has. That may be another Service's by now.
 std::string tend_service(Round& round, const Subject& subject) {
   if (const Service* service = subject.site.service) {
-    if (!service->repair.empty())
-      return obstacle_in(round.writes.patch(round.cluster, Kind::kService, service->meta, {{"spec", service->repair}}));
-    return service->address.empty() ? "Its Service has no IP address from a load balancer yet." : "";
+    const bool is_guarded = service->repair.empty() && round.options.has_load_balancers && !service->guard.empty();
+    const boost::json::object repair =
+        is_guarded ? repair_of_guard(service->guard, guard_of_places(round.options)) : service->repair;
+    if (!repair.empty())
+      return obstacle_in(round.writes.patch(round.cluster, Kind::kService, service->meta, {{"spec", repair}}));
+    return service->address.empty() ? "Its Service has no address from a load balancer yet." : "";
   }
   const Owner owner = round.owner_of(subject.cluster);
   const Reply& last = round.writes.last_answer(Kind::kService, owner.space(), object_name(subject.place()));

@@ -9,6 +9,7 @@
 #include "core/model/ids.h"
 #include "core/state/node_facts.h"
 #include "core/state/platforms.h"
+#include "reconcilers/kubernetes/platform/cluster_services.h"
 #include "reconcilers/kubernetes/platform/growth.h"
 #include "reconcilers/kubernetes/platform/offers.h"
 #include "reconcilers/kubernetes/platform/orphans.h"
@@ -180,6 +181,7 @@ bool PodPlatform::run_round(const std::string& name, Time now) {
   const state::Cluster* cluster = round.fleet().find_cluster(name);
   const bool has_news = cluster != nullptr && tend_nodes(round, *cluster);
   if (cluster == nullptr) drop_budget(round);
+  if (!has_news) tend_cluster_services(round);
   Events orphans = has_news ? Events() : tend_orphans(round);
   if (has_news || !orphans.empty()) {
     for (event::Event& event : orphans) context_.journal.sequence(std::move(event), now);
@@ -332,6 +334,7 @@ std::string PodPlatform::basis_of(const state::Cluster* cluster) const {
   const auto& evacuations = fleet.head.evacuations();
   std::uint64_t marks = cluster->revision() + static_cast<std::uint64_t>(cluster->kept().items_size());
   marks += static_cast<std::uint64_t>(cluster->rehearsals_size());
+  for (const model::Address& address : cluster->addresses().items()) marks += address.since_seq();
   for (const model::Kept& kept : cluster->kept().items()) marks += kept.purge_seq();
   for (const state::Evacuation& one : evacuations) marks += one.seq();
   return std::to_string(marks) + (tenant == nullptr ? "" : tenant->quota().limit().SerializeAsString());

@@ -8,6 +8,7 @@
 #include "core/state/following.h"
 #include "core/state/isolation.h"
 #include "core/state/node_facts.h"
+#include "core/state/proxies.h"
 #include "reconcilers/kubernetes/manifests/affinity.h"
 #include "reconcilers/kubernetes/manifests/place.h"
 #include "reconcilers/kubernetes/manifests/pod.h"
@@ -269,9 +270,12 @@ void note_remark(Round& round, const Pod& pod, std::string_view remark) {
 
 void kill_task(Round& round, const std::string& task_id) {
   round.launches.erase(task_id);
+  const state::Cluster* cluster = round.fleet().find_cluster(round.cluster);
+  const state::Node* node = cluster == nullptr ? nullptr : state::find_node_by_task(*cluster, task_id);
+  const auto grace = node == nullptr ? std::nullopt : state::shortened_proxy_grace(*cluster, *node);
   for (const Pod* pod : round.cache.pods.of(round.cluster + ".")) {
     if (pod->task == task_id && pod == site_of(round.cache, pod->meta.place).pod)
-      round.writes.remove_at_once(round.cluster, Kind::kPod, pod->meta);
+      round.writes.remove_at_once(round.cluster, Kind::kPod, pod->meta, grace);
   }
 }
 

@@ -42,8 +42,8 @@ void tend_snapshot_folder(Round& round, const Owner& owner, Ground& ground) {
   ground.snapshot_claim = snapshot_claim_name(folder.volume);
   std::string obstacle;
   if (folder.claim != nullptr && folder.claim->meta.is_deleted && folder.volume != nullptr) {
-    obstacle =
-        free_for_new_claim(round, folder, owner.space(), kSnapshotClaim + ("-" + short_digest(folder.claim->meta.uid)));
+    obstacle = free_for_new_claim(round, folder, owner.space(),
+                                  kSnapshotClaim + ("-" + model::short_digest(folder.claim->meta.uid)));
   } else if (!has_safe_claim(folder)) {
     obstacle = tend_claim(round, folder, snapshot_claim_manifest(owner, ground.snapshot_claim), true);
   }

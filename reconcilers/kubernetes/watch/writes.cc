@@ -33,8 +33,9 @@ json::object& metadata_of(json::object& manifest) {
   return metadata.is_object() ? metadata.get_object() : metadata.emplace_object();
 }
 
-Call deletion_of(Kind kind, const Meta& present) {
+Call deletion_of(Kind kind, const Meta& present, std::optional<Duration> grace = std::nullopt) {
   json::object options;
+  if (grace) options["gracePeriodSeconds"] = *grace / std::chrono::seconds{1};
   if (!present.uid.empty()) options["preconditions"] = json::object{{"uid", present.uid}};
   return {"DELETE", path_of_object(kind, present), serialize(options)};
 }
@@ -64,8 +65,9 @@ const Reply& Writes::remove(const std::string& cluster, Kind kind, const Meta& p
   return send(cluster, path_of_object(kind, present), deletion_of(kind, present));
 }
 
-void Writes::remove_at_once(const std::string& cluster, Kind kind, const Meta& present) {
-  if (!present.is_deleted) send(cluster, path_of_object(kind, present), deletion_of(kind, present), When::kAtOnce);
+void Writes::remove_at_once(const std::string& cluster, Kind kind, const Meta& present, std::optional<Duration> grace) {
+  if (present.is_deleted) return;
+  send(cluster, path_of_object(kind, present), deletion_of(kind, present, grace), When::kAtOnce);
 }
 
 const Reply& Writes::last_answer(Kind kind, const std::string& space, const std::string& name) const {

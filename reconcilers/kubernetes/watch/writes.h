@@ -30,7 +30,9 @@ class Writes {
   const Reply& patch(const std::string& cluster, Kind kind, const Meta& present, boost::json::object changes);
   const Reply& remove(const std::string& cluster, Kind kind, const Meta& present);
   /// For a kill whose intent is durable. It must not wait for later events: what it was decided on would be older then.
-  void remove_at_once(const std::string& cluster, Kind kind, const Meta& present);
+  /// `grace` replaces that of the Pod.
+  void remove_at_once(const std::string& cluster, Kind kind, const Meta& present,
+                      std::optional<Duration> grace = std::nullopt);
 
   [[nodiscard]] const Reply& last_answer(Kind kind, const std::string& space, const std::string& name) const;
   /// The watch has told of the object.

@@ -3,11 +3,15 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/network.h"
 #include "core/events/event.pb.h"
 #include "core/model/address.h"
+#include "core/state/addresses.h"
 #include "core/state/following.h"
 #include "core/state/node_facts.h"
+#include "core/state/platforms.h"
 #include "core/state/security.h"
+#include "core/state/service_names.h"
 #include "reconcilers/nodes/proxies/companions.h"
 
 namespace esaas::loop {
@@ -24,6 +28,25 @@ CompanionAddress companion_at(const state::Cluster& cluster, const state::Node& 
           .task_id = node.task().task_id(),
           .host = model::address_of(node.place()),
           .port = port};
+}
+
+/// What a proxy has to know of the ways by which clients come to it.
+void add_ways_in(const state::FleetState& fleet, const state::Cluster& cluster, const model::Platforms& platforms,
+                 CompanionAddress& proxy) {
+  proxy.names = state::service_names(cluster, platforms);
+  for (const std::string& name : cluster.spec().access().address().names()) proxy.names.push_back(name);
+  for (const state::Node* peer : state::current_proxies(cluster)) {
+    if (!state::is_former_proxy(cluster, *peer))
+      proxy.peers.push_back(host_and_port(model::address_of(peer->place()), peer->place().http_port()));
+  }
+  // The gateways fall back on the heir before it has inherited.
+  std::vector<const state::Cluster*> holders = state::followers_of(fleet, cluster);
+  std::ranges::copy(state::deleted_followers_of(fleet, cluster), std::back_inserter(holders));
+  std::erase_if(holders, [&](const state::Cluster* one) { return !state::can_inherit(cluster, *one); });
+  holders.push_back(&cluster);
+  for (const state::Cluster* holder : holders) {
+    for (const model::Address& address : holder->addresses().items()) proxy.gateway_ports.push_back(address.port());
+  }
 }
 
 }  // namespace
@@ -80,8 +103,9 @@ void Companions::tell(const state::Cluster& cluster, const event::Event& intent)
     const bool follows = node.task().joined() && node.servers_applied_seq() >= intent.seq();
     if (!only_asks && follows) continue;
     companions_[key_of(cluster.name(), node.name())].asked_task = node.task().task_id();
-    ports_.proxy_follow(control_address(journal_.state(), cluster, node), cluster.spec().access(),
-                        only_asks ? question : intent);
+    CompanionAddress proxy = control_address(journal_.state(), cluster, node);
+    add_ways_in(journal_.state(), cluster, settings_.platforms, proxy);
+    ports_.proxy_follow(proxy, cluster.spec().access(), only_asks ? question : intent);
   }
 }
 
@@ -89,7 +113,8 @@ void Companions::proxy_answered(const std::string& cluster_name, const std::stri
                                 std::uint64_t servers_seq, const Result<ProxyAnswer>& answer, Time now) {
   const state::Node* node = answering(cluster_name, node_name, answer ? nullptr : &answer.error(), now);
   if (node == nullptr) return;
-  proxies_[cluster_name].insert_or_assign(node_name, reconcile::ProxyObservation{now, answer->sessions, answer->up});
+  proxies_[cluster_name].insert_or_assign(
+      node_name, reconcile::ProxyObservation{now, answer->sessions, answer->up, "", answer->callers});
   std::vector<event::Event> events;
   if (servers_seq > node->servers_applied_seq()) {
     event::ServersApplied& payload = *events.emplace_back().mutable_servers_applied();

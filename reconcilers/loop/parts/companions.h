@@ -21,6 +21,7 @@ namespace esaas::loop {
 struct ProxyAnswer {
   std::map<std::string, std::uint32_t, std::less<>> sessions = {};
   std::set<std::string, std::less<>> up = {};
+  std::map<std::string, Duration, std::less<>> callers = {};
 };
 
 CompanionAddress control_address(const state::FleetState& fleet, const state::Cluster& cluster,

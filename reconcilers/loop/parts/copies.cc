@@ -46,7 +46,7 @@ void Copies::sample(const std::string& follower, UnderWay& job, Time now) {
   const Duration elapsed = now - job.sampled_at;
   const copy::Meter& meter = *job.order.meter;
   const std::uint64_t total = meter.bytes_total;
-  if (job.following.stage() != model::COPY_STAGE_COPYING || total == 0) return;
+  if (job.following.stage() != model::COPY_STAGE_COPYING || job.order.task == CopyTask::kGuard || total == 0) return;
   if (elapsed < std::clamp((now - job.began_at) / 4, kSampleAfterMin, kSampleAfterMax)) return;
   const std::uint64_t before = std::exchange(job.bytes_read, meter.bytes_read.load());
   const auto seconds = static_cast<std::uint64_t>(std::chrono::round<std::chrono::seconds>(elapsed).count());
@@ -94,6 +94,7 @@ void Copies::answered(const std::string& follower, Result<reconcile::CopyResult>
   report = {ordered.following.seq(), now, std::move(result), report.complete_at};
   const model::CopyStage stage = ordered.following.stage();
   if (!report.result || stage == model::COPY_STAGE_UNBLOCKING || stage == model::COPY_STAGE_RESCUING) return;
+  if (ordered.order.task == CopyTask::kGuard) return;
   if (stage == model::COPY_STAGE_FOLLOWING) measure_pass(*ordered.order.meter, *report.result, now - ordered.began_at);
   if (report.result->is_complete) report.complete_at = ordered.began_at;
   std::vector<event::Event> events;

@@ -298,9 +298,10 @@ std::optional<wire::scheduler::Call> accept_call(const std::string& cluster, con
   return calls::accept({offer.view.id}, std::move(operations), calls::Refusal{0});
 }
 
-wire::scheduler::Call kill_call(const event::TaskKillIntended& intent, const std::string& agent_id, bool at_once) {
-  wire::scheduler::Call call = calls::kill(intent.task_id(), agent_id, std::chrono::nanoseconds{0});
-  if (!at_once) call.mutable_kill()->clear_kill_policy();
+wire::scheduler::Call kill_call(const event::TaskKillIntended& intent, const std::string& agent_id,
+                                std::optional<Duration> grace) {
+  wire::scheduler::Call call = calls::kill(intent.task_id(), agent_id, grace.value_or(Duration{}));
+  if (!grace) call.mutable_kill()->clear_kill_policy();
   return call;
 }
 

@@ -36,8 +36,8 @@ std::optional<wire::scheduler::Call> accept_call(const std::string& cluster, con
                                                  const std::vector<event::Event>& intents, const PooledOffer& offer,
                                                  const WireIdentity& identity);
 
-/// KILL for a TaskKillIntended. The grace period of the launch applies, unless `at_once` is set.
+/// KILL for a TaskKillIntended. The grace period of the launch applies, unless `grace` is given.
 wire::scheduler::Call kill_call(const event::TaskKillIntended& intent, const std::string& agent_id,
-                                bool at_once = false);
+                                std::optional<Duration> grace = std::nullopt);
 
 }  // namespace esaas::mesos

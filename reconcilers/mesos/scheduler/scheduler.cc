@@ -6,6 +6,7 @@
 #include "core/events/event.pb.h"
 #include "core/model/ids.h"
 #include "core/state/launch_inputs.h"
+#include "core/state/proxies.h"
 #include "reconcilers/loop/intent_parts.h"
 #include "reconcilers/mesos/protocol/calls.h"
 #include "reconcilers/mesos/scheduler/intents.h"
@@ -15,6 +16,10 @@ namespace {
 
 /// After a subscription: by then the master has the roles, and agents that came back with it.
 constexpr Duration kFirstLedger = std::chrono::seconds{10};
+
+std::optional<Duration> shortened_grace(const state::Cluster& cluster, const state::Node& node) {
+  return state::has_unsafe_shutdown(cluster, node) ? Duration{} : state::shortened_proxy_grace(cluster, node);
+}
 
 }  // namespace
 
@@ -151,18 +156,18 @@ loop::Platform::Effect Scheduler::prepare(const std::string& cluster, const std:
     // What is to be given back of a kept volume goes with its agent's next offer.
     if (intent.has_kept_began() || intent.has_kept_purged()) offers_.seek(role_of(cluster));
   }
-  return [this, cluster, offer = std::move(offer)](const model::Place& place,
-                                                   const std::vector<event::Event>& durable) {
-    if (offer) shared_.use_offer(cluster, place, durable, *offer);
-    const state::Cluster* found = journal_.state().find_cluster(cluster);
-    for (const event::Event& intent : durable) {
-      if (!intent.has_task_kill_intended()) continue;
-      const event::TaskKillIntended& kill = intent.task_kill_intended();
-      const state::Node* node = found == nullptr ? nullptr : state::find_node(*found, kill.node());
-      link_.send(node == nullptr ? kill_call(kill, {})
-                                 : kill_call(kill, node->task().agent_id(), state::has_unsafe_shutdown(*found, *node)));
-    }
-  };
+  return
+      [this, cluster, offer = std::move(offer)](const model::Place& place, const std::vector<event::Event>& durable) {
+        if (offer) shared_.use_offer(cluster, place, durable, *offer);
+        const state::Cluster* found = journal_.state().find_cluster(cluster);
+        for (const event::Event& intent : durable) {
+          if (!intent.has_task_kill_intended()) continue;
+          const event::TaskKillIntended& kill = intent.task_kill_intended();
+          const state::Node* node = found == nullptr ? nullptr : state::find_node(*found, kill.node());
+          link_.send(node == nullptr ? kill_call(kill, {})
+                                     : kill_call(kill, node->task().agent_id(), shortened_grace(*found, *node)));
+        }
+      };
 }
 
 void Scheduler::planned(const std::string& cluster, const reconcile::OfferSet& seen, Time now) {

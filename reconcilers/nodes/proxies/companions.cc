@@ -64,6 +64,7 @@ Result<model::LaunchSpec> render_proxy(const View& view, const Node& node, const
 
 Result<model::LaunchSpec> render_kibana(const View& view, const Node& node, model::LaunchInputs& inputs,
                                         const model::Place& place) {
+  if (pauses_for_switch(view, node)) return fail(ErrorCode::kUnavailable, "It pauses while the address is switched.");
   const Node* server = find_server(view);
   if (server == nullptr) return fail(ErrorCode::kUnavailable, "Kibana is waiting for a reachable Elasticsearch node.");
   kibana::LaunchInput input;
@@ -115,6 +116,7 @@ Result<model::LaunchSpec> render_at(const View& view, const Node& node, model::L
   if (view.has_kind(node)) return render_kind(view, node, inputs, place);
   if (is_kibana(view, node)) return render_kibana(view, node, inputs, place);
   inputs.set_can_limit(true);
+  inputs.set_serves_gateways(true);
   return render_proxy(view, node, place);
 }
 
@@ -148,7 +150,7 @@ bool waits_for_proxies(const View& view) {
 
 /// Somebody waits for what the companions say.
 bool is_awaited(const View& view) {
-  if (!servers_are_followed(view) || waits_for_proxies(view)) return true;
+  if (!servers_are_followed(view) || waits_for_proxies(view) || view.cluster().defers_bulks()) return true;
   if (std::ranges::count(view.cluster().holds(), rule::kRequestsEndFirst, &state::Hold::rule) > 0) return true;
   const auto is_shielded = [](const Node& node) { return node.shielded_at_us() != 0 && may_run(node); };
   if (view.source() != nullptr && std::ranges::any_of(view.source()->nodes(), is_shielded)) return true;

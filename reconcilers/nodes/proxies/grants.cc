@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <ranges>
 #include <set>
+#include <tuple>
 
 #include "core/base/hash.h"
 #include "core/model/capabilities.h"
@@ -21,6 +22,9 @@
 
 namespace esaas::reconcile {
 namespace {
+
+/// Of the subjects that are an es::RoleAddition.
+constexpr char kRights[] = "rights/";
 
 struct Grant {
   std::string name;  ///< differs with what is allowed, so tasks keep their rights during an update
@@ -108,16 +112,20 @@ std::string name_in_subject(const std::string& subject) { return subject.substr(
 
 /// Without a body the subject is deleted.
 void send_grant(const View& view, Draft& draft, const std::string& subject, const std::string& body) {
-  const std::string path =
+  std::string method = body.empty() ? "DELETE" : "PUT";
+  std::string path =
       can::kSecurityPlugin.contains(view.cluster().spec().version())
           ? fmt::format("/_plugins/_security/api/{}/{}", subject.starts_with("role/") ? "roles" : "internalusers",
                         name_in_subject(subject))
           : "/_security/" + subject;
+  for (const auto& [name, request] : es::role_additions()) {
+    if (subject == kRights + name) std::tie(method, path) = std::tie(request.method, request.path);
+  }
   std::string refusal;  // granted_user tells it
   put_right(view, draft,
             {.purpose = std::string(body.empty() ? state::kRevokeCompanion : state::kGrantCompanion),
              .subject = subject,
-             .method = body.empty() ? "DELETE" : "PUT",
+             .method = method,
              .path = path,
              .body = body},
             refusal);
@@ -151,8 +159,14 @@ std::vector<std::pair<std::string, std::string>> grant_changes(const View& view)
   }
   if (cluster.is_searched()) want({state::kSearchUser, model::CompanionAccess::kSearch, "*"});
   if (state::has_node_files(cluster.spec())) want({state::kFilesUser, model::CompanionAccess::kFiles, "esaas-files*"});
+  // Once it has a user, the plugin has loaded its roles.
+  if (is_plugin && !cluster.users().items().empty()) {
+    for (const auto& [name, request] : es::role_additions()) {
+      if (!is_granted(cluster, kRights + name)) changes.emplace_back(kRights + name, request.body);
+    }
+  }
   for (const std::string& subject : cluster.companion_grants().subjects() | std::views::reverse) {
-    if (!used.contains(name_in_subject(subject))) changes.emplace_back(subject, "");
+    if (!subject.starts_with(kRights) && !used.contains(name_in_subject(subject))) changes.emplace_back(subject, "");
   }
   return changes;
 }

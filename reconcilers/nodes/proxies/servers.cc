@@ -6,6 +6,7 @@
 #include "core/model/address.h"
 #include "core/state/fleet_state.h"
 #include "core/state/following.h"
+#include "reconcilers/nodes/proxies/bulks.h"
 #include "reconcilers/nodes/proxies/shielding.h"
 #include "reconcilers/nodes/stopping/stop.h"
 
@@ -67,6 +68,7 @@ event::Event intended(const state::Cluster& cluster) {
   event::Event event;
   event.set_seq(cluster.servers_seq());
   *event.mutable_servers_intended()->mutable_servers() = cluster.servers();
+  if (cluster.defers_bulks()) event.mutable_servers_intended()->set_defers_bulks(true);
   return event;
 }
 
@@ -79,8 +81,11 @@ bool all_follow(const state::Cluster& cluster) {
   });
 }
 
-/// An operation that changes the proxies or their certificates has started since they were last told anything.
+/// Since the proxies were last told anything, the cluster got an address, or an operation started that changes them or
+/// their certificates.
 bool is_asked_for(const View& view) {
+  const auto is_new = [&](const model::Address& one) { return one.since_seq() > view.cluster().servers_seq(); };
+  if (std::ranges::any_of(view.cluster().addresses().items(), is_new)) return true;
   const state::Operation* operation = view.input().operation;
   return operation != nullptr &&
          (operation->request().has_proxies() || operation->request().restart().has_authority()) &&
@@ -92,9 +97,10 @@ bool has_earlier_list(const state::Cluster& cluster, const Node& node) {
   return group != nullptr && state::is_proxy(*group) && node.servers_applied_seq() < cluster.servers_seq();
 }
 
-/// Joined or not: a proxy that is silent to the controller may still serve clients.
+/// Joined or not: a proxy that is silent to the controller, or is stopping, may still serve clients.
 bool lags(const state::Cluster& cluster, const Node& node) {
-  return node.task().state() == model::TASK_STATE_RUNNING && has_earlier_list(cluster, node);
+  const model::TaskState state = node.task().state();
+  return (state == model::TASK_STATE_RUNNING || state == model::TASK_STATE_KILLING) && has_earlier_list(cluster, node);
 }
 
 bool has_proxy_of_deleted_follower(const state::FleetState& fleet, const state::Cluster& source) {
@@ -170,10 +176,13 @@ void reconcile_servers(const View& view, Draft& draft) {
   if (!has_proxies(cluster) || (state::leads_to_source(cluster) && view.source() == nullptr)) return;
   auto wanted = wanted_servers(view);
   if (wanted.empty()) wanted = servers_in_place_of_none(view);
-  if (!std::ranges::equal(wanted, cluster.servers(), is_same) || cluster.servers_seq() == 0 || is_asked_for(view)) {
+  const bool defers_bulks = shall_defer_bulks(view);
+  if (!std::ranges::equal(wanted, cluster.servers(), is_same) || defers_bulks != cluster.defers_bulks() ||
+      cluster.servers_seq() == 0 || is_asked_for(view)) {
     event::Event event;
     event::ServersIntended& payload = *event.mutable_servers_intended();  // with none, too
     for (const event::ProxyServer& server : wanted) *payload.add_servers() = server;
+    if (defers_bulks) payload.set_defers_bulks(true);
     draft.act(action::kSetServers, std::move(event));
   } else if (!wanted.empty() && !all_follow(cluster)) {
     restart_silent_proxies(view, draft);

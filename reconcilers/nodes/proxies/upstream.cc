@@ -113,6 +113,9 @@ std::string why_upstream_is_stale(const View& view, const state::Node& node) {
 }
 
 bool pauses_for_switch(const View& view, const state::Node& node) {
+  if (const model::NodeGroup* group = state::find_group(view.cluster().spec(), node.group());
+      group != nullptr && state::is_kibana(*group))
+    return state::is_guarded(view.cluster().following());
   const state::Cluster* cluster = upstream_cluster(view);
   if (cluster == nullptr || view.input().fleet == nullptr || !consumes_kafka(view.cluster(), node)) return false;
   // The copy would take its documents out again.

@@ -15,6 +15,7 @@ Result<model::Upstream> wanted_upstream(const View& view, const state::Node& nod
 std::string why_upstream_is_stale(const View& view, const state::Node& node);
 
 /// Consumers of Kafka stop before a switch blocks writes, and start again after it: their messages wait in Kafka.
+/// The Kibana of a former source stops while that looks for direct clients, since it would pass for one.
 bool pauses_for_switch(const View& view, const state::Node& node);
 /// Of a follower: a consumer that writes to its source has not stopped yet.
 bool source_has_consumers(const View& view);

@@ -8,7 +8,9 @@
 #include "core/state/contents.h"
 #include "core/state/fleet_state.h"
 #include "core/state/launch_inputs.h"
+#include "core/state/proxies.h"
 #include "reconcilers/engines/launch/launch.h"
+#include "reconcilers/nodes/rules/only_proxy.h"
 #include "reconcilers/plan/facts/assignment.h"
 #include "reconcilers/plan/facts/health.h"
 #include "reconcilers/plan/facts/last_copies.h"
@@ -42,8 +44,7 @@ std::size_t data_nodes_listed(const View& view) {
 
 /// One that was started anew follows nothing before it has joined, whatever its node followed.
 bool is_serving(const state::Cluster& cluster, const Node& proxy) {
-  return proxy.task().state() == model::TASK_STATE_RUNNING && is_joined(proxy) &&
-         proxy.servers_applied_seq() == cluster.servers_seq();
+  return state::takes_requests(proxy) && proxy.servers_applied_seq() == cluster.servers_seq();
 }
 
 /// A restart ends when the instance has lost its transient place, so the health of the others decides. An unhealthy
@@ -201,9 +202,10 @@ std::optional<Refusal> companion_at_a_time(const View& view, const Node& node) {
 
 std::optional<Refusal> another_proxy_serves(const View& view, const Node& node) {
   const model::NodeGroup* group = state::find_group(view.cluster().spec(), node.group());
+  if (group == nullptr || !state::is_proxy(*group)) return std::nullopt;
+  if (awaits_stand_in(view, node)) return Refusal{"A second proxy is to serve the gateways while this one stops.", {}};
   // Where no other shall be, none can serve meanwhile.
-  const std::uint32_t counted = node.removing() ? 0 : 1;
-  if (group == nullptr || !state::is_proxy(*group) || group->count() <= counted) return std::nullopt;
+  if (group->count() <= (node.removing() ? 0U : 1U)) return std::nullopt;
   const bool other = std::ranges::any_of(view.cluster().nodes(), [&](const Node& proxy) {
     return &proxy != &node && proxy.group() == node.group() && !proxy.removing() && is_serving(view.cluster(), proxy);
   });

@@ -2,7 +2,9 @@
 
 #include <algorithm>
 
+#include "core/state/proxies.h"
 #include "reconcilers/nodes/rules/node_rules.h"
+#include "reconcilers/plan/facts/downtime.h"
 #include "reconcilers/plan/facts/last_copies.h"
 #include "reconcilers/plan/facts/master_count.h"
 
@@ -15,9 +17,13 @@ bool cannot_be_missed(const View& view, const state::Node& node) {
 }
 
 bool is_moving(const View& view, const state::Node& node) {
-  return node.removing() || std::ranges::any_of(view.cluster().nodes(), [&](const state::Node& other) {
-           return !other.removing() && other.replaces() == node.name();
-         });
+  if (node.removing()) return true;
+  if (state::successor_of(view.cluster(), node) == nullptr) return false;
+  // A proxy that can keep its address only has a stand-in.
+  const model::AgentDowntime& downtime = downtime_of(view, node);
+  const bool keeps_address =
+      downtime.reboot_s() != 0 || (node.place().roams() && downtime.stage() == model::AGENT_STAGE_UNSPECIFIED);
+  return !view.is_proxy(node) || !keeps_address;
 }
 
 bool roams_away(const View& view, const state::Node& node, const state::Evacuation& evacuation) {

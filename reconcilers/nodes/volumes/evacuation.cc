@@ -18,7 +18,8 @@ std::optional<Time> due(const state::Evacuation& evacuation, const state::Node& 
   const Time begins = from_us(evacuation.begins_at_us());
   const bool is_over = evacuation.lasts_us() != 0 && begins + Duration{evacuation.lasts_us()} <= view.now();
   if (is_over) return std::nullopt;
-  return begins - 2 * drain_at_most(node, view.settings()) - kSpare;
+  const Duration for_clients = view.is_proxy(node) ? view.settings().proxy_move_max : Duration{};
+  return begins - 2 * drain_at_most(node, view.settings()) - for_clients - kSpare;
 }
 
 /// A move that has begun is brought to its end.

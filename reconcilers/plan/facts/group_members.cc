@@ -10,6 +10,7 @@
 #include "core/state/fleet_state.h"
 #include "core/state/node_facts.h"
 #include "core/state/platforms.h"
+#include "core/state/proxies.h"
 
 namespace esaas::reconcile {
 
@@ -44,6 +45,7 @@ bool counts(const state::Cluster& cluster, const model::NodeGroup& group, const 
 }
 
 bool stands_aside(const state::Cluster& cluster, const Node& node) {
+  if (state::is_relieved_proxy(cluster, node)) return true;
   if (node.removing()) return false;
   return state::is_former_proxy(cluster, node) ||
          (state::is_unscheduled(node) && replaced_by(cluster, node) != nullptr);

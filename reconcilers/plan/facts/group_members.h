@@ -19,7 +19,7 @@ bool counts(const state::Cluster& cluster, const model::NodeGroup& group, const 
 std::vector<const state::Node*> first_to_leave(const state::Cluster& cluster, const model::NodeGroup& group,
                                                std::uint32_t surplus);
 
-/// No operation waits for it: a former proxy, or a replacement for which its platform has found no machine.
+/// No operation waits for it: a former or relieved proxy, or a replacement for which its platform has found no machine.
 bool stands_aside(const state::Cluster& cluster, const state::Node& node);
 
 }  // namespace esaas::reconcile

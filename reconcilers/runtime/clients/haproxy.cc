@@ -16,6 +16,7 @@
 #include <boost/asio/use_awaitable.hpp>
 
 #include "core/base/assert.h"
+#include "reconcilers/plan/proxy_observation.h"
 #include "reconcilers/runtime/clients/haproxy_identity.h"
 #include "reconcilers/runtime/http/byte_stream.h"
 
@@ -140,8 +141,20 @@ asio::awaitable<Result<Standing>> look(Conversation& proxy) {
   co_return standing;
 }
 
-Answer answer_of(const Standing& standing, const Orders& orders) {
-  return {.sessions = sessions_by_node(standing, orders), .up = nodes_that_are_up(standing, orders)};
+asio::awaitable<Result<Answer>> answer_of(Conversation& proxy, const Standing& standing, const Orders& orders) {
+  Answer answer{.sessions = sessions_by_node(standing, orders), .up = nodes_that_are_up(standing, orders)};
+  ESAAS_CO_TRY(const std::string table, co_await proxy.ask(ask_callers()));
+  if (const std::uint32_t bulks = parse_bulks(table); bulks > 0) answer.sessions.emplace(reconcile::kBulks, bulks);
+  if (auto callers = parse_callers(table)) {
+    answer.callers = std::move(*callers);
+    co_return answer;
+  }
+  for (const Slot& slot : standing.slots) {
+    if (!slot.idle) continue;
+    Duration& least = answer.callers.try_emplace(reconcile::kAnyCaller, *slot.idle).first->second;
+    least = std::min(least, *slot.idle);
+  }
+  co_return answer;
 }
 
 /// What HAProxy says to a command is for people: that it did as it was told is seen by looking again.
@@ -150,10 +163,16 @@ asio::awaitable<Result<Answer>> tell(Conversation& proxy, const Orders& orders, 
   for (const bool was_told : {false, true}) {
     auto standing = co_await look(proxy);
     if (!standing) co_return std::unexpected(standing.error());
-    if (only_asks) co_return answer_of(*standing, orders);
+    for (std::string& command : hint_commands(*standing, orders)) {
+      ESAAS_CO_CHECK(co_await proxy.ask(std::move(command)));
+    }
+    if (only_asks) co_return co_await answer_of(proxy, *standing, orders);
     auto commands = commands_for(*standing, orders);
     if (!commands) co_return std::unexpected(commands.error());
-    if (commands->empty()) co_return answer_of(*standing, orders);
+    if (commands->empty()) {
+      ESAAS_CO_CHECK(co_await proxy.ask(std::string(kOpenPort)));
+      co_return co_await answer_of(proxy, *standing, orders);
+    }
     if (was_told) break;
     for (std::string& command : *commands) {
       auto answer = co_await proxy.ask(std::move(command));

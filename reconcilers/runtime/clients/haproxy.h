@@ -36,6 +36,7 @@ struct Answer {
   std::set<std::string, std::less<>> up = {};                  ///< nodes that it found well (nodes_that_are_up)
   std::set<std::pair<std::string, std::string>> queries = {};  ///< paths and bodies
   Searches searches = {};
+  std::map<std::string, Duration, std::less<>> callers = {};  ///< as in reconcile::ProxyObservation
 };
 
 /// One conversation.
@@ -44,7 +45,7 @@ struct Question {
   std::uint32_t port = 0;
   /// With the servers' hosts as addresses or names: names are resolved here.
   Orders orders = {};
-  bool only_asks = false;  ///< nothing is changed
+  bool only_asks = false;  ///< nothing is changed but the hints
   /// Whether who shows a certificate with this fingerprint (haproxy_identity.h) is the proxy; asked before it is told
   /// anything. Without it nobody is.
   std::function<Result<void>(const std::string& fingerprint)> admit = {};

@@ -5,6 +5,7 @@
 
 #include "core/model/capabilities.h"
 #include "reconcilers/runtime/copy/compare.h"
+#include "reconcilers/runtime/copy/guard.h"
 #include "reconcilers/runtime/copy/index_pass.h"
 #include "reconcilers/runtime/copy/markers.h"
 #include "reconcilers/runtime/copy/streams.h"
@@ -267,6 +268,7 @@ struct PassRun : PassContext {
 
 struct Copier::Memory {
   Knowledge known;
+  Guard guard;
   std::string uuid;
   std::string uuid_state;  ///< the cluster state in which `uuid` was read
 };
@@ -275,6 +277,8 @@ Copier::Copier() : memory_(std::make_unique<Memory>()) {}
 Copier::~Copier() = default;
 
 void Copier::forget() { memory_->known = {}; }
+
+Guard& Copier::guard() { return memory_->guard; }
 
 void Copier::forget_comparisons() {
   memory_->known.probed.clear();

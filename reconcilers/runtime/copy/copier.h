@@ -20,6 +20,8 @@
 
 namespace esaas::copy {
 
+class Guard;
+
 /// One of the two clusters.
 struct Side {
   std::string version;  ///< of the oldest node that runs (core/model/engine.h)
@@ -98,6 +100,8 @@ class Copier {
   Result<std::vector<std::string>> compare(const Side& from, const Side& to, const std::vector<Query>& queries) const;
   /// Costs time, never correctness.
   void forget();
+  /// Of the follower, while it is a former source.
+  Guard& guard();
 
  private:
   struct Memory;

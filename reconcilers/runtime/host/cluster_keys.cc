@@ -151,8 +151,9 @@ Result<void> ClusterKeys::add_certificate(const CompanionAddress& proxy, haproxy
   ESAAS_TRY(const Keys* keys, proxy.may_make_keys ? find_or_make(proxy.keys) : find_complete(proxy.keys));
   ESAAS_TRY(const Keys* servers, find_complete(proxy.servers_keys));
   // It is no client certificate, so it cannot join the cluster.
-  ESAAS_TRY(const auto own,
-            tls::issue(keys->authority, {"proxy", tls::Use::kServer, {proxy.host, proxy.hostname}, lifetime_}));
+  std::vector<std::string> names{proxy.host, proxy.hostname};
+  names.insert(names.end(), proxy.names.begin(), proxy.names.end());
+  ESAAS_TRY(const auto own, tls::issue(keys->authority, {"proxy", tls::Use::kServer, names, lifetime_}));
   orders.certificate = own.certificate + own.key;
   orders.authority = servers->trusted;
   // While the address moves, requests go to the nodes of either cluster.

@@ -173,13 +173,13 @@ class ControllerHost::Impl final : public Ports {
 
   void proxy_follow(CompanionAddress address, model::ProxyAccess access, event::Event intent) override {
     if (!may_act()) return;
-    proxies_.follow(
-        address, access, intent, [this, address, seq = intent.seq()](const Result<haproxy::Answer>& answer) {
-          const auto heard =
-              answer ? Result<ProxyAnswer>({answer->sessions, answer->up}) : std::unexpected(answer.error());
-          controller_.companions().proxy_answered(address.cluster, address.node, seq, heard, config_.now());
-          turn_soon();
-        });
+    proxies_.follow(address, access, intent,
+                    [this, address, seq = intent.seq()](const Result<haproxy::Answer>& answer) {
+                      const auto heard = answer ? Result<ProxyAnswer>({answer->sessions, answer->up, answer->callers})
+                                                : std::unexpected(answer.error());
+                      controller_.companions().proxy_answered(address.cluster, address.node, seq, heard, config_.now());
+                      turn_soon();
+                    });
   }
 
   void add_credentials(const std::string& keys, const model::Place& place, model::LaunchSpec& launch) override {

@@ -50,6 +50,7 @@ struct HostConfig {
   Duration companion_timeout = std::chrono::seconds{3};
   /// For conversations with proxies (haproxy::client_context); null: there are none. Outlives the host.
   boost::asio::ssl::context* proxy_tls = nullptr;
+  std::string gateway_key = {};  ///< the password of gateway::find_secret; empty: there are no gateways
   /// What the events only refer to; null: nothing. What nothing refers to any more is erased. Outlives the host.
   store::SecretStore* secrets = nullptr;
   /// Filled by the monitor; null: campaigns compare no load. Outlives the host.

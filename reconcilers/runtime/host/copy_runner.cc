@@ -10,6 +10,7 @@
 #include "reconcilers/engines/launch/shell_text.h"
 #include "reconcilers/engines/rest/security.h"
 #include "reconcilers/runtime/clients/blocking_client.h"
+#include "reconcilers/runtime/copy/own_sockets.h"
 #include "reconcilers/runtime/host/copy_work.h"
 #include "reconcilers/runtime/host/pace.h"
 #include "reconcilers/runtime/host/remote_access.h"
@@ -105,7 +106,8 @@ struct CopyRunner::Task {
     if (job.order.meter != nullptr) from = timed(std::move(from), *job.order.meter);
     if (is_limited(job.following)) from = paced(std::move(from), link->pace, link->is_stopped);
     const auto ask = [this](const IndexDrop& drop) { return permit(drop); };
-    return CopyWork{link->copier, job, from, follower, ask, users, kShardsAtOnce}.run();
+    const auto own_sockets = [this] { return copy::own_sockets_to(job.follower.nodes); };
+    return CopyWork{link->copier, job, from, follower, ask, users, kShardsAtOnce, own_sockets}.run();
   }
 };
 
@@ -118,7 +120,8 @@ CopyRunner::~CopyRunner() {
 store::WorkPool& CopyRunner::pool_for(const CopyJob& job) {
   const model::Following& following = job.following;
   const bool is_slow = model::is_url(following.source()) || (following.rate_max_mib() != 0 && is_limited(following));
-  return pools_.try_emplace({following.stage(), is_slow ? job.tenant : ""}, "copy", kThreadsPerStage).first->second;
+  const auto stage = job.order.task == reconcile::CopyTask::kGuard ? model::COPY_STAGE_UNBLOCKING : following.stage();
+  return pools_.try_emplace({stage, is_slow ? job.tenant : ""}, "copy", kThreadsPerStage).first->second;
 }
 
 std::function<void(CopyJob)> CopyRunner::prepare(const std::string& follower, AskToDrop ask,

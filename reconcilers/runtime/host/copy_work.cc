@@ -29,6 +29,8 @@ Result<reconcile::CopyResult> CopyWork::run() const {
     ESAAS_CHECK(copy::mark_as_leader(source, std::to_string(following.seq())));
     return {};
   }
+  if (job.order.task == reconcile::CopyTask::kGuard)
+    return copier.guard().run(follower, blocked, own_sockets, job.order.guard, job.began_at);
   switch (following.stage()) {
     case model::COPY_STAGE_COMPARING: return prepare_switch();
     case model::COPY_STAGE_LAST_PASS: {
@@ -43,9 +45,10 @@ Result<reconcile::CopyResult> CopyWork::run() const {
     }
     case model::COPY_STAGE_RESCUING: {
       ESAAS_TRY(const auto lost, copy::rescue_lost_writes(follower, source, std::to_string(following.seq())));
-      ESAAS_CHECK(copy::unblock_writes(follower, blocked));
+      ESAAS_TRY(auto writable, copy::writable_indices(follower));
       ESAAS_TRY(std::string uuid, copier.cluster_uuid(follower));
-      return reconcile::CopyResult{.lost_writes = lost, .source_uuid = std::move(uuid)};
+      return reconcile::CopyResult{
+          .lost_writes = lost, .writable = std::move(writable), .source_uuid = std::move(uuid)};
     }
     default: return pass();
   }

@@ -9,6 +9,7 @@
 #include "reconcilers/engines/rest/requests.h"
 #include "reconcilers/loop/ports.h"
 #include "reconcilers/runtime/copy/copier.h"
+#include "reconcilers/runtime/copy/guard.h"
 
 namespace esaas::loop {
 
@@ -20,6 +21,7 @@ struct CopyWork {
   std::function<Result<gate::Permit>(const IndexDrop&)> permit;
   std::vector<es::SettingRequest> users = {};  ///< for the follower, before a pass
   std::size_t shards_at_once = 1;
+  copy::OwnSockets own_sockets = {};  ///< to the follower
 
   [[nodiscard]] Result<reconcile::CopyResult> run() const;
 

@@ -1,8 +1,11 @@
 #include "reconcilers/runtime/host/proxy_calls.h"
 
+#include <fmt/ranges.h>
 #include <boost/asio/post.hpp>
 
 #include "core/events/event.pb.h"
+#include "reconcilers/companions/haproxy/launch.h"
+#include "reconcilers/runtime/gateway/secret.h"
 #include "reconcilers/runtime/host/proxy_orders.h"
 
 namespace esaas::loop {
@@ -19,11 +22,27 @@ void ProxyCalls::follow(const CompanionAddress& address, const model::ProxyAcces
   };
   haproxy::Question question{.only_asks = intent.seq() == 0};
   question.orders = orders_for(address.cluster, access, intent.servers_intended(), config_.secrets, on_missing);
-  if (!question.only_asks && !address.keys.empty()) {
+  add_hints(address, question.orders);
+  // A proxy from before its cluster had a Service gets the names without waiting for a change.
+  const bool lacks_names = !address.names.empty() && !address.may_make_keys && !named_.contains(address.task_id);
+  if (lacks_names) {
+    answered = [this, task = address.task_id, then = std::move(answered)](Result<haproxy::Answer> answer) {
+      if (answer) named_.insert(task);
+      then(std::move(answer));
+    };
+  }
+  if ((!question.only_asks || lacks_names) && !address.keys.empty()) {
     const auto added = keys_.add_certificate(address, question.orders);
     if (!added) return refuse(added.error(), std::move(answered));
   }
   ask(address, std::move(question), std::move(answered));
+}
+
+void ProxyCalls::add_hints(const CompanionAddress& address, haproxy::Orders& orders) const {
+  if (!address.peers.empty()) orders.hints.emplace(haproxy::kPeersDoor, fmt::to_string(fmt::join(address.peers, ",")));
+  if (config_.gateway_key.empty()) return;
+  for (const std::uint32_t port : address.gateway_ports)
+    orders.hints.emplace(std::string(haproxy::kGatewayDoors) + gateway::token_of(config_.gateway_key, port), "known");
 }
 
 void ProxyCalls::collect_queries(CopyJob job, std::function<void(CopyJob)> then) {

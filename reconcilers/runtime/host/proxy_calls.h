@@ -3,6 +3,8 @@
 
 #include <functional>
 #include <optional>
+#include <set>
+#include <string>
 
 #include "reconcilers/runtime/clients/haproxy.h"
 #include "reconcilers/runtime/host/cluster_keys.h"
@@ -28,12 +30,14 @@ class ProxyCalls {
 
  private:
   void ask(const CompanionAddress& address, haproxy::Question question, Answered answered);
+  void add_hints(const CompanionAddress& address, haproxy::Orders& orders) const;
   void refuse(Error error, Answered answered);
 
   boost::asio::io_context& io_;
   const HostConfig& config_;
   ClusterKeys& keys_;
   ProxyCertificates certificates_;
+  std::set<std::string> named_;  // tasks whose certificate is known to have CompanionAddress::names
   std::optional<haproxy::Client> client_;
 };
 

@@ -23,7 +23,7 @@ Result<std::string> digest_for(const std::string& cluster, const model::ProxyUse
 haproxy::Orders orders_for(const std::string& cluster, const model::ProxyAccess& access,
                            const event::ServersIntended& intended, const store::SecretStore* secrets,
                            const std::function<void(const std::string& user, const Error& why)>& on_missing) {
-  haproxy::Orders orders{.asks_for_users = !access.users().empty()};
+  haproxy::Orders orders{.asks_for_users = !access.users().empty(), .defers_bulks = intended.defers_bulks()};
   for (const event::ProxyServer& server : intended.servers()) {
     orders.servers.push_back({.node = server.node(),
                               .backend = server.kind(),
@@ -46,6 +46,8 @@ haproxy::Orders orders_for(const std::string& cluster, const model::ProxyAccess&
     orders.limits[std::string(haproxy::kRateDoor) + limit.user()] = std::to_string(limit.requests_per_s());
     orders.limits[std::string(haproxy::kConcurrencyDoor) + limit.user()] = std::to_string(limit.concurrent());
   }
+  if (const std::uint32_t seconds = access.address().request_timeout_s(); seconds != 0)
+    orders.limits[std::string(haproxy::kTimeoutDoor)] = std::to_string(seconds);
   return orders;
 }
 

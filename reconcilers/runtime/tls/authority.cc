@@ -1,12 +1,17 @@
 #include "reconcilers/runtime/tls/authority.h"
 
 #include <arpa/inet.h>
+#include <openssl/err.h>
 #include <openssl/pem.h>
 #include <openssl/rand.h>
 #include <openssl/x509v3.h>
 
+#include <array>
+#include <ctime>
 #include <memory>
 #include <utility>
+
+#include "core/base/text.h"
 
 namespace esaas::tls {
 namespace {
@@ -87,7 +92,56 @@ Result<KeyPair> make(const std::string& name, Duration lifetime, Extensions exte
   return KeyPair{.certificate = text_of(certificate_text), .key = text_of(key_text)};
 }
 
+std::vector<std::string> names_of(X509* certificate) {
+  const Owned<GENERAL_NAMES, GENERAL_NAMES_free> all(
+      static_cast<GENERAL_NAMES*>(X509_get_ext_d2i(certificate, NID_subject_alt_name, nullptr, nullptr)));
+  std::vector<std::string> names;
+  for (int i = 0; i < sk_GENERAL_NAME_num(all.get()); ++i) {
+    int type = 0;
+    const auto* value = static_cast<ASN1_STRING*>(GENERAL_NAME_get0_value(sk_GENERAL_NAME_value(all.get(), i), &type));
+    if (type != GEN_DNS && type != GEN_IPADD) continue;
+    const std::string bytes(reinterpret_cast<const char*>(ASN1_STRING_get0_data(value)),
+                            static_cast<std::size_t>(ASN1_STRING_length(value)));
+    std::array<char, INET6_ADDRSTRLEN> text{};
+    if (type == GEN_DNS) {
+      names.push_back(lower_case(bytes));
+    } else if (bytes.size() == sizeof(in_addr) || bytes.size() == sizeof(in6_addr)) {
+      names.emplace_back(
+          inet_ntop(bytes.size() == sizeof(in_addr) ? AF_INET : AF_INET6, bytes.data(), text.data(), text.size()));
+    }
+  }
+  return names;
+}
+
 }  // namespace
+
+Result<Contents> inspect(const std::string& pem) {
+  // With a password at hand, OpenSSL does not ask the terminal for one.
+  std::array<char, 1> no_password{};
+  const Key key(PEM_read_bio_PrivateKey(buffer_of(pem).get(), nullptr, nullptr, no_password.data()));
+  const Buffer text = buffer_of(pem);
+  Contents contents;
+  bool has_key = false;
+  while (const Certificate certificate{PEM_read_bio_X509(text.get(), nullptr, nullptr, no_password.data())}) {
+    const Buffer written(BIO_new(BIO_s_mem()));
+    if (PEM_write_bio_X509(written.get(), certificate.get()) != 1) return failed();
+    if (std::tm end{}; contents.chain.empty() && ASN1_TIME_to_tm(X509_get0_notAfter(certificate.get()), &end) == 1) {
+      has_key = key && X509_check_private_key(certificate.get(), key.get()) == 1;
+      contents.names = names_of(certificate.get());
+      contents.expires_at = Time(std::chrono::seconds{timegm(&end)});
+      contents.is_authority = X509_check_ca(certificate.get()) != 0;
+    }
+    contents.last = text_of(written);
+    contents.chain += contents.last;
+  }
+  ERR_clear_error();
+  if (contents.chain.empty()) return fail(ErrorCode::kInvalidArgument, "it has no certificate in PEM");
+  if (!has_key) return fail(ErrorCode::kInvalidArgument, "it lacks the unencrypted key of its first certificate");
+  const Buffer written(BIO_new(BIO_s_mem()));
+  if (PEM_write_bio_PrivateKey(written.get(), key.get(), nullptr, nullptr, 0, nullptr, nullptr) != 1) return failed();
+  contents.key = text_of(written);
+  return contents;
+}
 
 Result<KeyPair> make_authority(const std::string& name, Duration lifetime) {
   return make(name.substr(0, ub_common_name), lifetime,

@@ -25,6 +25,19 @@ struct Order {
   Duration lifetime = {};
 };
 
+/// What a supplied PEM text holds.
+struct Contents {
+  std::string chain;               ///< its certificates in their order, without the key
+  std::string last;                ///< the last of them
+  std::string key;                 ///< of the first
+  std::vector<std::string> names;  ///< the DNS names and IP addresses of the first, in small letters
+  Time expires_at;
+  bool is_authority = false;
+};
+
+/// kInvalidArgument: it lacks a certificate, or that one's unencrypted key.
+Result<Contents> inspect(const std::string& pem);
+
 Result<KeyPair> make_authority(const std::string& name, Duration lifetime);
 Result<KeyPair> issue(const KeyPair& authority, const Order& order);
 

@@ -10,6 +10,7 @@
 
 #include <atomic>
 #include <boost/asio/ip/tcp.hpp>
+#include <boost/asio/read.hpp>
 #include <boost/asio/read_until.hpp>
 #include <boost/asio/ssl/context.hpp>
 #include <boost/asio/write.hpp>
@@ -49,10 +50,10 @@ std::uint32_t free_port() {
 /// A proxy of the cluster "search": its task, without Mesos.
 class Task {
  public:
-  explicit Task(const std::string& controller_certificate) {
+  explicit Task(const std::string& controller_certificate, bool secure = false) {
     std::string pattern = "/tmp/esaas-haproxy-XXXXXX";
     folder_ = ::mkdtemp(pattern.data());
-    LaunchInput input{.cluster = "search", .node = "proxy-0"};
+    LaunchInput input{.cluster = "search", .node = "proxy-0", .secure = secure};
     input.place.set_hostname("127.0.0.1");
     input.place.set_http_port(http_port = free_port());
     input.place.set_transport_port(control_port = free_port());
@@ -60,13 +61,14 @@ class Task {
     EXPECT_TRUE(spec);
     process_ = ::fork();
     if (process_ != 0) return;
+    ::setpgid(0, 0);
     std::filesystem::current_path(folder_);
     if (std::freopen("stdout", "w", stdout) == nullptr || std::freopen("stderr", "w", stderr) == nullptr) ::_exit(1);
     ::execl("/bin/sh", "sh", "-c", spec->command().c_str(), nullptr);
     ::_exit(1);
   }
   ~Task() {
-    ::kill(process_, SIGKILL);
+    ::kill(-process_, SIGKILL);
     ::waitpid(process_, nullptr, 0);
     std::filesystem::remove_all(folder_);
   }
@@ -168,10 +170,10 @@ TEST_F(HaproxyClientTest, AProxyFollows) {
 /// Answers every request as a node of this cluster answers `GET /`.
 class NodeOf {
  public:
-  NodeOf(const std::string& cluster, int status) {
-    const std::string body = R"({"name" : "data-0", "cluster_name" : ")" + cluster + "\"}";
-    answer_ = "HTTP/1.1 " + std::to_string(status) + " X\r\nContent-Length: " + std::to_string(body.size()) +
-              "\r\n\r\n" + body;
+  NodeOf(const std::string& cluster, int status, const std::string& members = "") {
+    const std::string body = R"({"name" : "data-0", "cluster_name" : ")" + cluster + "\"" + members + "}";
+    answer_ = "HTTP/1.1 " + std::to_string(status) +
+              " X\r\nConnection: close\r\nContent-Length: " + std::to_string(body.size()) + "\r\n\r\n" + body;
     accept();
     thread_ = std::jthread([this] { io_.run(); });
   }
@@ -223,6 +225,104 @@ TEST_F(HaproxyClientTest, AProxyTakesNoNodeOfAnotherCluster) {
   };
   EXPECT_THAT(up_after_checks(""), ElementsAre("electing", "other", "own")) << "earlier controllers name none";
   EXPECT_THAT(up_after_checks("search"), ElementsAre("electing", "own"));
+}
+
+/// The whole answer; empty if the port is closed.
+std::string get(const Task& task, const std::string& path, const std::string& headers = "") {
+  asio::io_context io;
+  tcp::socket socket(io);
+  boost::system::error_code error;
+  socket.connect({asio::ip::make_address("127.0.0.1"), static_cast<std::uint16_t>(task.http_port)}, error);
+  asio::write(socket, asio::buffer("GET " + path + " HTTP/1.1\r\nConnection: close\r\n" + headers + "\r\n"), error);
+  std::string answer;
+  asio::read(socket, asio::dynamic_buffer(answer), error);
+  return answer;
+}
+
+TEST_F(HaproxyClientTest, NoClientIsAnsweredBeforeTheProxyIsTold) {
+  for (const bool secure : {false, true}) {
+    const Task task(identity_.certificate, secure);
+    ASSERT_TRUE(task.is_up()) << task.said();
+    auto asked = question(task, {});
+    asked.only_asks = true;
+    ASSERT_TRUE(follow(asked));
+    EXPECT_EQ(get(task, "/_esaas/ready"), "");
+  }
+}
+
+TEST_F(HaproxyClientTest, DiscoveryNamesTheWayByWhichTheClientCame) {
+  const Task task(identity_.certificate);
+  ASSERT_TRUE(task.is_up()) << task.said();
+  // Far more than one of HAProxy's buffers.
+  std::string nodes;
+  for (int i = 0; i < 2000; ++i)
+    nodes += R"(, "n": {"transport": {"publish_address": "t:1"}, "http": {"publish_address": "name/10.0.0.1:9200"}})";
+  const NodeOf node("search", 200, nodes);
+  auto told = question(task, {node.as("own")});
+  told.orders.hints = {{"peers", "a:1,b:2"}};
+  ASSERT_TRUE(follow(told));
+  const std::string by_name = get(task, "/_nodes/http", "Host: books.example\r\n");
+  EXPECT_FALSE(by_name.contains("10.0.0.1"));
+  EXPECT_TRUE(by_name.ends_with(R"({"publish_address": "t:1"}, "http": {"publish_address": "books.example:80"}}})"));
+  for (const std::string& host : {"127.0.0.1:" + std::to_string(task.http_port), std::string("a\"b")}) {
+    const std::string answer = get(task, "/_nodes/_all/http", "Host: " + host + "\r\n");
+    EXPECT_TRUE(answer.contains(R"("a:1")") && answer.contains(R"("b:2")")) << host << answer.substr(0, 400);
+  }
+  EXPECT_TRUE(get(task, "/_nodes/stats").contains("10.0.0.1"));
+}
+
+TEST_F(HaproxyClientTest, OnlyAGatewayWithATokenNamesItsClient) {
+  const Task task(identity_.certificate);
+  ASSERT_TRUE(task.is_up()) << task.said();
+  const NodeOf node("search", 200);
+  auto told = question(task, {node.as("own")});
+  told.orders.networks = {"10.0.0.0/8"};
+  told.orders.hints = {{"gateway/abc", "known"}};
+  ASSERT_TRUE(follow(told));
+  const auto status = [&](const char* path, const std::string& token) {
+    return get(task, path, "x-esaas-client: 10.1.1.1\r\nx-esaas-token: " + token + "\r\n").substr(9, 3);
+  };
+  EXPECT_EQ(status("/_esaas/gateway/", "abc"), "200");
+  EXPECT_EQ(status("/_esaas/gateway/", "abd"), "503");
+  EXPECT_EQ(status("/", "abc"), "403");
+  told.orders = {.servers = told.orders.servers};
+  EXPECT_THAT(follow(told)->callers, ElementsAre(testing::Key("gateways"))) << "who is refused is no caller";
+  EXPECT_EQ(status("/_esaas/gateway/", "abc"), "503") << "its token was taken back";
+  EXPECT_EQ(status("/", ""), "200");
+  EXPECT_THAT(follow(told)->callers, testing::Contains(Pair("127.0.0.1", testing::Lt(1min))));
+}
+
+TEST_F(HaproxyClientTest, BulksAreDeferredAndThoseUnderWayAreCounted) {
+  const Task task(identity_.certificate);
+  ASSERT_TRUE(task.is_up()) << task.said();
+  asio::io_context io;
+  tcp::acceptor silent(io, {asio::ip::make_address("127.0.0.1"), 0});
+  auto told = question(task, {server("data-0", "127.0.0.1")});
+  told.orders.servers[0].port = silent.local_endpoint().port();
+  ASSERT_TRUE(follow(told));
+  std::jthread early([&] { get(task, "/logs/_bulk?refresh"); });
+  for (int i = 0; i < 200 && !follow(told)->sessions.contains("_bulk"); ++i) std::this_thread::sleep_for(25ms);
+  told.orders.defers_bulks = true;
+  EXPECT_THAT(follow(told)->sessions, testing::Contains(Pair("_bulk", 1)));
+  for (const char* path : {"/_bulk", "/logs/_bulk/?pipeline=a"})
+    EXPECT_THAT(get(task, path), testing::HasSubstr("esaas_switch_exception"));
+
+  const NodeOf node("search", 200);
+  told.orders = {.servers = {node.as("own")}};
+  EXPECT_THAT(follow(told)->callers, ElementsAre(testing::Key("127.0.0.1")));
+  EXPECT_TRUE(get(task, "/_bulk").starts_with("HTTP/1.1 200"));
+  silent.close();
+}
+
+TEST_F(HaproxyClientTest, ASecureProxyHasEachNodeOnceMoreWithoutChecks) {
+  const Task task(identity_.certificate, true);
+  ASSERT_TRUE(task.is_up()) << task.said();
+  for (const auto& servers : {std::vector{server("data-0", "127.0.0.11")}, {server("data-1", "127.0.0.12", true)}}) {
+    const auto answer = follow(question(task, servers));
+    ASSERT_TRUE(answer) << answer.error().detail;
+    EXPECT_THAT(answer->sessions, ElementsAre(Pair(servers[0].node, 0)));
+    EXPECT_THAT(answer->up, IsEmpty()) << "a spare slot is up, but proves nothing";
+  }
 }
 
 TEST_F(HaproxyClientTest, OnlyAskingChangesNothing) {

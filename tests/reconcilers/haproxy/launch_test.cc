@@ -8,7 +8,6 @@
 namespace esaas::haproxy {
 namespace {
 
-using testing::EndsWith;
 using testing::HasSubstr;
 using testing::Not;
 
@@ -33,7 +32,7 @@ TEST(HaproxyLaunch, ListensWhereItsPlaceIs) {
 
 TEST(HaproxyLaunch, LetsNobodyInUntilItIsTold) {
   const std::string text = render_configuration(input());
-  EXPECT_LT(text.find("deny_status 503 unless { str(networks),map_str(./doors.map) -m found }"),
+  EXPECT_LT(text.find("connection reject unless { str(networks),map_str(./doors.map) -m found }"),
             text.find("deny_status 403"));
   EXPECT_THAT(
       text,
@@ -43,13 +42,13 @@ TEST(HaproxyLaunch, LetsNobodyInUntilItIsTold) {
   EXPECT_THAT(text, HasSubstr("server-template es 100 127.0.0.1:1 disabled"));
 }
 
-TEST(HaproxyLaunch, MakesItsOwnKeyAndEndsAsHaproxy) {
+TEST(HaproxyLaunch, MakesItsOwnKeyAndStartsHaproxy) {
   const auto spec = render_launch(input(), kProgram);
   ASSERT_TRUE(spec);
   EXPECT_THAT(spec->command(), HasSubstr("openssl req -x509"));
   EXPECT_THAT(spec->command(), HasSubstr("CERTIFICATE\nEND_OF_FILE\n"));
   EXPECT_THAT(spec->command(), Not(HasSubstr("PRIVATE KEY")));
-  EXPECT_THAT(spec->command(), EndsWith("exec '/opt/it'\\''s/haproxy' -db -f haproxy.cfg\n"));
+  EXPECT_THAT(spec->command(), HasSubstr("exec '/opt/it'\\''s/haproxy' -db -f haproxy.cfg)"));
   EXPECT_EQ(spec->SerializeAsString(), render_launch(input(), kProgram)->SerializeAsString());
 }
 

@@ -335,6 +335,9 @@ void Copies::check_at_rest() {
       if (index.blocks_writes())
         journal_.violate(fmt::format("cluster {} is at rest, and writes to {} are blocked", name, index_name));
     }
+    for (const auto& [task, proxy] : installation_.proxies.processes()) {
+      if (proxy.leads_to == name && proxy.defers_bulks) journal_.violate("proxy " + task + " still defers bulks");
+    }
     if (follower == nullptr) continue;
     // A first copy waits for the indices that cannot be copied.
     const model::CopyStage stage = follower->following().stage();

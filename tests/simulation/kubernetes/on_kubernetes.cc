@@ -4,11 +4,13 @@
 
 #include <algorithm>
 
+#include "core/base/contains.h"
 #include "core/base/json_reading.h"
 #include "core/model/rule_ids.h"
 #include "core/state/isolation.h"
 #include "core/state/kept.h"
 #include "core/state/node_facts.h"
+#include "core/state/service_names.h"
 #include "tests/simulation/kubernetes/model_scheduler.h"
 #include "tests/simulation/kubernetes/pod_launch.h"
 #include "tests/simulation/lacks.h"
@@ -203,13 +205,14 @@ void OnKubernetes::add_reserved(std::set<std::string>& places) const {
                   {"metadata", "annotations", kind == Kind::kVolume ? kDataAnnotation : kubernetes::kPlaceAnnotation});
       const bool is_collected =
           kind == Kind::kSecret && !array_at(model_.api.get(path), {"metadata", "ownerReferences"}).empty();
-      if (!is_collected && !place.starts_with('.')) places.insert(place);  // a dot: a tenant's folder of snapshots
+      // With a dot at an end: a tenant's folder of snapshots, or a cluster's own Service.
+      if (!is_collected && !place.starts_with('.') && !place.ends_with('.')) places.insert(place);
     }
   }
 }
 
 void OnKubernetes::check_objects(const state::Cluster& cluster) {
-  const std::string space = kubernetes::namespace_of("esaas", state::unshared_tenant_name(cluster));
+  const std::string space = model::namespace_of("esaas", state::unshared_tenant_name(cluster));
   for (const state::Node& node : cluster.nodes()) {
     if (!model::is_scheduled(node.place())) continue;
     ++counts_["pod_at_rest"];
@@ -223,6 +226,23 @@ void OnKubernetes::check_objects(const state::Cluster& cluster) {
       journal_.violate("the Service of " + node.name() + " of " + cluster.name() + " stays as it was edited");
     if (model_.api.get(path_of(Kind::kBudget, space, cluster.name())).is_null())
       journal_.violate("cluster " + cluster.name() + " has no disruption budget");
+  }
+  for (const std::string& name : state::services_wanted_by(cluster, kName)) {
+    if (model_.api.get(path_of(Kind::kService, space, name)).is_null())
+      journal_.violate("cluster " + cluster.name() + " lacks the Service " + name);
+  }
+}
+
+void OnKubernetes::check_cluster_services() {
+  for (const std::string& path : model_.api.all(Kind::kService)) {
+    const json::value& service = model_.api.get(path);
+    if (!string_at(service, {"metadata", "annotations", kubernetes::kPlaceAnnotation}).ends_with('.')) continue;
+    ++counts_["cluster_service_at_rest"];
+    const state::Cluster* target =
+        fleet().find_cluster(string_at(service, {"spec", "selector", kubernetes::kClusterLabel}));
+    if (target == nullptr || !json_at(service, {"spec", "selector", "app"}).is_null() ||
+        !contains(state::services_wanted_by(*target, kName), string_at(service, {"metadata", "name"})))
+      journal_.violate(path + " leads to no cluster that wants it");
   }
 }
 
@@ -249,6 +269,7 @@ void OnKubernetes::check_at_rest() {
     check_waits(cluster);
   }
   check_budgets();
+  check_cluster_services();
   check_ledger();
 }
 

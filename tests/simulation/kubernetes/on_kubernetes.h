@@ -30,6 +30,7 @@ class OnKubernetes final : public Feature {
   void check_destruction(const std::string& data);
   void check_budgets();
   void check_objects(const state::Cluster& cluster);
+  void check_cluster_services();
   void check_ledger();
   void check_waits(const state::Cluster& cluster);
 

@@ -17,3 +17,5 @@ export function engineOptions(engines: string[]): [string, string][] {
 /** Before Elasticsearch 6.2 the name of a type cannot begin with an underscore. */
 export const documentType = (engine: string) =>
   productOf(engine) === "Elasticsearch" && compareVersions(engine, "6.2") < 0 ? "doc" : "_doc";
+
+export const hasTransportClients = (version: string) => /^[2-6]\./.test(version);

@@ -7,6 +7,7 @@ export const ROLES: Record<Schema<"role">, Label> = {
   operator: "Operator",
   billing: "Billing",
   admin: "Administrator",
+  gateway: "Gateway",
 };
 
 export function grantText({ tenant, role = "viewer" }: Partial<Schema<"grant">>): string {

@@ -32,6 +32,13 @@ allow_plain_remote = true
 
 [[kubernetes]]
 {{- $own := dict "namespace_prefix" .Values.namespacePrefix "controller_namespace" .Release.Namespace }}
+{{- if (.Values.clusterLoadBalancers).enabled }}
+{{- $marks := list }}
+{{- range $key, $value := .Values.clusterLoadBalancers.annotations }}
+{{- $marks = append $marks (printf "%s=%v" $key $value) }}
+{{- end }}
+{{- $own = merge $own (dict "cluster_load_balancers" true "cluster_service_annotations" $marks) }}
+{{- end }}
 {{- include "esaas.keys" (merge $own .Values.platform (dict "image" (required "set image" .Values.image))) }}
 {{- if gt (int .Values.controllers) 1 }}
 {{- if not (and .Values.filesSecret .Values.kafka) }}

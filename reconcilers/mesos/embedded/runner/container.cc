@@ -7,10 +7,10 @@
 #include <cstdlib>
 
 #include "reconcilers/mesos/embedded/runner/cgroup.h"
-#include "reconcilers/mesos/embedded/runner/child_program.h"
 #include "reconcilers/mesos/embedded/runner/command_start.h"
 #include "reconcilers/mesos/embedded/runner/container_plan.h"
 #include "reconcilers/mesos/embedded/runner/process_identity.h"
+#include "store/os/child_program.h"
 #include "store/os/durable_file.h"
 
 namespace esaas::embedded {
@@ -33,7 +33,7 @@ Result<void> make_host_folder(const std::string& path, const TaskUser& user, con
 }
 
 Result<std::string> container_state(const std::string& container, const std::string& field) {
-  return run_program({"docker", "container", "inspect", "--format={{.State." + field + "}}", container});
+  return store::run_program({"docker", "container", "inspect", "--format={{.State." + field + "}}", container});
 }
 
 int leading_number(const std::string& text) { return static_cast<int>(std::strtol(text.c_str(), nullptr, 10)); }
@@ -44,7 +44,7 @@ Result<std::optional<ProcessId>> first_process_of(const std::string& id) {
   // The number is the daemon's: in another PID namespace it belongs to an unrelated process.
   const auto groups = store::read_if_there("/proc/" + pid + "/cgroup");
   if (process && groups && *groups && (*groups)->contains(id)) return process;
-  if (run_program({"docker", "wait", id})) return std::nullopt;
+  if (store::run_program({"docker", "wait", id})) return std::nullopt;
   return fail(ErrorCode::kUnavailable, "the container's process is not visible: Docker must run on this machine");
 }
 
@@ -61,20 +61,20 @@ Result<std::optional<ProcessId>> start_container(const TaskSpec& spec, const Tas
   const auto explained = [&](const char* what, const Error& error) {
     return fail(ErrorCode::kUnavailable, "the image " + image_of(spec) + what + error.detail);
   };
-  const auto id = run_program(create_arguments(spec, user, task_folder), is_killed);
+  const auto id = store::run_program(create_arguments(spec, user, task_folder), is_killed);
   if (is_killed()) return fail(ErrorCode::kConflict, "killed before it started");
   if (!id && id.error().detail.contains("Unable to find image")) {
     return explained(" is not on this machine and cannot be pulled: ", id.error());
   }
   if (!id) return explained(" cannot be run: ", id.error());
-  if (const auto started = run_program({"docker", "start", *id}); !started)
+  if (const auto started = store::run_program({"docker", "start", *id}); !started)
     return explained(" does not start: ", started.error());
   return first_process_of(*id);
 }
 
 void read_container_end(const TaskSpec& spec, SupervisorStatus& status) {
   // The daemon learns of the end a moment later than the supervisor.
-  const auto answer = run_program({"docker", "wait", status.container()});
+  const auto answer = store::run_program({"docker", "wait", status.container()});
   if (!answer) {
     status.set_end_unknown("Docker cannot say how: " + answer.error().detail);
     return;
@@ -93,7 +93,7 @@ void read_container_end(const TaskSpec& spec, SupervisorStatus& status) {
 
 void remove_container(const std::string& name, const fs::path& task_folder) {
   // --volumes: the anonymous ones that an image declares. Bind mounts stay.
-  const auto removed = run_program({"docker", "rm", "--force", "--volumes", name});
+  const auto removed = store::run_program({"docker", "rm", "--force", "--volumes", name});
   if (!removed) std::fprintf(stderr, "cannot remove container %s: %s\n", name.c_str(), removed.error().detail.c_str());
   std::error_code ignored;
   fs::remove(task_folder / kContainerScript, ignored);

@@ -11,7 +11,7 @@
 #include <utility>
 #include <vector>
 
-#include "reconcilers/mesos/embedded/runner/child_program.h"
+#include "store/os/child_program.h"
 #include "store/os/durable_file.h"
 
 namespace esaas::embedded {
@@ -32,7 +32,7 @@ Result<void> attach_image(const fs::path& image, const fs::path& target) {
   if (::unshare(CLONE_NEWNS) != 0 || ::mount(nullptr, "/", nullptr, MS_REC | MS_SLAVE, nullptr) != 0)
     return image_fault("mount", image);
   // mount(8) shares the loop device of an image that is mounted already; a second one would corrupt it.
-  ESAAS_CHECK(run_program({"mount", "-t", "ext4", "-o", "loop,discard,nosuid,nodev", image, target}));
+  ESAAS_CHECK(store::run_program({"mount", "-t", "ext4", "-o", "loop,discard,nosuid,nodev", image, target}));
   ::rmdir((target / "lost+found").c_str());  // engines take every folder there for their own
   return {};
 }
@@ -45,7 +45,7 @@ Result<void> format_image(const fs::path& image, std::uint64_t mib, const fs::pa
   if (!is_sized) return image_fault("create", image);
   std::vector<std::string> words{kMakeFileSystem, "-q", "-F", "-m0", "-Tdefault", image};
   if (!content.empty()) words.insert(words.end() - 1, {"-d", content});
-  ESAAS_CHECK(run_program(words, [] { return false; }));
+  ESAAS_CHECK(store::run_program(words, [] { return false; }));
   return {};
 }
 

@@ -40,7 +40,11 @@ function Grants(binding: Binding<Grant[]>) {
       {(bind) => (
         <>
           <TenantScope {...bind("tenant")} />
-          <Select label={t("Role")} options={optionsOf(ROLES)} {...bind("role")} />
+          <Select
+            label={t("Role")}
+            options={optionsOf(ROLES).filter(([role]) => role !== "gateway")}
+            {...bind("role")}
+          />
         </>
       )}
     </Rows>

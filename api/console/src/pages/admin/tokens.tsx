@@ -26,7 +26,8 @@ const GIVES: Record<Role, [Role, ...Role[]]> = {
   searcher: ["viewer", "searcher"],
   operator: ["viewer", "operator"],
   billing: ["billing"],
-  admin: ["viewer", "searcher", "operator", "billing", "admin"],
+  admin: ["viewer", "searcher", "operator", "billing", "admin", "gateway"],
+  gateway: ["gateway"],
 };
 
 function TokenForm({ personal }: { personal?: boolean }) {

@@ -1,5 +1,5 @@
 // Who reaches a cluster: its TLS and users, and its proxies.
-import { engineTitle } from "../../api/engines";
+import { engineTitle, hasTransportClients } from "../../api/engines";
 import { t } from "../../i18n";
 import { Checkbox, Input, NumberInput, optionsOf, Select } from "../../ui/fields";
 import { securityText } from "../cluster/connection";
@@ -55,7 +55,35 @@ const limit = (of: Part) => (
   </div>
 );
 
-export function Proxies({ root }: SectionProps) {
+function AddressOptions({
+  of,
+  hasGateways,
+  isSecured,
+  isOld,
+}: {
+  of: Part;
+  hasGateways: boolean;
+  isSecured?: boolean;
+  isOld: boolean;
+}) {
+  const transport = of.at("transport").flag();
+  return (
+    <More label={t("Address")} isSet={Boolean(of.saved)}>
+      <Input label={t("Further names")} hint={t("They are added to the certificates.")} {...of.at("names").words()} />
+      <NumberInput
+        label={t("Time limit of a request, in seconds")}
+        hint={t("Leave empty for 600.")}
+        {...of.at("request_timeout_s").number()}
+      />
+      {hasGateways && !isSecured && <Checkbox label={t("Serve TLS at the gateways")} {...of.at("tls").flag()} />}
+      {((hasGateways && isOld && !isSecured) || transport.value) && (
+        <Checkbox label={t("Open a port for transport clients, which bypasses passwords and limits")} {...transport} />
+      )}
+    </More>
+  );
+}
+
+export function Proxies({ cluster, root }: SectionProps) {
   const isSecured = root.at("spec", "security").value<boolean>();
   const access = root.at("proxies", "access");
   const limits = access.at("limits", "users");
@@ -77,6 +105,12 @@ export function Proxies({ root }: SectionProps) {
           {(user) => <Password of={user} />}
         </Named>
       )}
+      <AddressOptions
+        of={access.at("address")}
+        hasGateways={Boolean(cluster.addresses?.items.some(({ port }) => port))}
+        isSecured={isSecured}
+        isOld={hasTransportClients(cluster.spec?.version ?? "")}
+      />
       <More label={t("Limits")} isSet={limits.keys.length > 0}>
         <p class="quiet">{t("For each user at each proxy. Requests beyond them get the status 429.")}</p>
         <Named

@@ -1,4 +1,4 @@
-#include "reconcilers/mesos/embedded/runner/child_program.h"
+#include "store/os/child_program.h"
 
 #include <signal.h>
 #include <spawn.h>
@@ -11,7 +11,7 @@
 #include <cstring>
 #include <thread>
 
-namespace esaas::embedded {
+namespace esaas::store {
 namespace {
 
 constexpr std::chrono::seconds kProgramDeadline{60};
@@ -82,4 +82,4 @@ Result<std::string> run_program(const std::vector<std::string>& words) {
   return run_program(words, [&] { return std::chrono::steady_clock::now() > deadline; });
 }
 
-}  // namespace esaas::embedded
+}  // namespace esaas::store

@@ -1,0 +1,47 @@
+#include "reconcilers/nodes/proxies/bulks.h"
+
+#include <algorithm>
+#include <chrono>
+
+#include "core/state/following.h"
+#include "core/state/proxies.h"
+
+namespace esaas::reconcile {
+namespace {
+
+constexpr Duration kBulksEndWithin = std::chrono::seconds{30};
+
+/// The answer that confirms the servers also counts the requests, so no count is from before it.
+bool passes_bulks(const View& view, const state::Cluster& front, const state::Node& node) {
+  const model::NodeGroup* group = state::find_group(front.spec(), node.group());
+  if (group == nullptr || !state::is_proxy(*group) || !state::takes_requests(node)) return false;
+  if (!front.defers_bulks() || node.servers_applied_seq() < front.servers_seq()) return true;
+  const FleetProxies* fleet = view.input().fleet_proxies;
+  if (fleet == nullptr || !fleet->contains(front.name())) return false;
+  const ProxyObservations& proxies = fleet->at(front.name());
+  const auto seen = proxies.find(node.name());
+  return seen != proxies.end() && seen->second.sessions.contains(kBulks);
+}
+
+}  // namespace
+
+bool shall_defer_bulks(const View& view) {
+  const state::Cluster* source = state::leads_to_source(view.cluster()) ? view.source() : &view.cluster();
+  if (source == nullptr || view.input().fleet == nullptr) return false;
+  return std::ranges::any_of(state::followers_of(*view.input().fleet, *source), [](const state::Cluster* follower) {
+    const model::CopyStage stage = follower->following().stage();
+    return stage == model::COPY_STAGE_LAST_PASS || stage == model::COPY_STAGE_UNBLOCKING;
+  });
+}
+
+bool source_may_get_bulks(const View& view) {
+  if (view.now() >= from_us(view.cluster().following().since_at_us()) + kBulksEndWithin) return false;
+  std::vector<const state::Cluster*> fronts = state::followers_of(*view.input().fleet, *view.source());
+  fronts.push_back(view.source());
+  return std::ranges::any_of(fronts, [&](const state::Cluster* front) {
+    return std::ranges::any_of(front->nodes(),
+                               [&](const state::Node& node) { return passes_bulks(view, *front, node); });
+  });
+}
+
+}  // namespace esaas::reconcile
