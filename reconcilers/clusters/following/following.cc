@@ -14,6 +14,7 @@
 #include "core/gate/warrants.h"
 #include "core/model/health.h"
 #include "core/model/request.h"
+#include "core/state/addresses.h"
 #include "core/state/following.h"
 #include "core/state/security.h"
 #include "reconcilers/clusters/following/carrying.h"
@@ -259,13 +260,14 @@ class Follower {
   void stand_alone() {
     if (has_step(*operation_, "switch")) {
       const auto has_moved = [](const state::Cluster* one) { return has_moved_its_address(*one); };
-      if (!has_moved(&view_.cluster()) || !std::ranges::all_of(view_.followers(), has_moved))
+      if (!has_moved(&view_.cluster()) || !std::ranges::all_of(view_.followers(), has_moved)) {
+        if (view_.now() >= from_us(operation_->record().started_at_us()) + kProxiesMoveWithin) {
+          hold(rule::kWaitsForProxies,
+               "A proxy may still lead to the former source. Proxies move when " + view_.cluster().name() + " serves.");
+        }
         return draft_.check_soon();
-      const auto wants_proxies = [](const state::Cluster* one) {
-        return std::ranges::any_of(one->spec().node_groups(), [](const model::NodeGroup& group) {
-          return state::is_proxy(group) && group.count() > 0;
-        });
-      };
+      }
+      const auto wants_proxies = [](const state::Cluster* one) { return state::wants_proxies(*one); };
       const bool has_address = wants_proxies(&view_.cluster()) || std::ranges::any_of(view_.followers(), wants_proxies);
       return operation_->succeed(
           (has_address ? "The address leads to " : "Neither cluster has proxies, so point the clients to ") +

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <array>
 
+#include "core/state/addresses.h"
 #include "core/state/following.h"
 #include "core/state/kept.h"
 #include "reconcilers/engines/copy/index_names.h"
@@ -21,11 +22,6 @@ const state::Cluster* follower_of(const state::FleetState& fleet, const state::C
     if (!state::is_released(*follower)) return follower;
   }
   return nullptr;
-}
-
-bool wants_proxies(const state::Cluster& cluster) {
-  return std::ranges::any_of(cluster.spec().node_groups(),
-                             [](const model::NodeGroup& group) { return state::is_proxy(group) && group.count() > 0; });
 }
 
 /// A follower's proxies name each server with its cluster.
@@ -121,6 +117,30 @@ void Copies::purge_indices_in_the_way() {
   clock_.after(seconds{60}, [this] { purge_indices_in_the_way(); });
 }
 
+/// Does what the refusal of a delete, or the hold of its rescue, tells people to do.
+void Copies::allow_deletes() {
+  for (const auto& [name, cluster] : fleet().clusters) {
+    const state::Cluster* heir = state::heir_of(fleet(), cluster);
+    if (heir != nullptr && state::wants_proxies(cluster) && cluster.has_addresses() &&
+        !state::can_inherit(*heir, cluster)) {
+      model::Request request;
+      if (cluster.phase() == state::CLUSTER_PHASE_SUSPENDED) {
+        request.mutable_resume();
+      } else {
+        request.mutable_proxies()->set_count(0);
+      }
+      ask(name, std::move(request));
+    }
+    const state::Cluster* source = state::source_of(fleet(), cluster);
+    if (source != nullptr && source->phase() == state::CLUSTER_PHASE_SUSPENDED &&
+        cluster.following().stage() == model::COPY_STAGE_RESCUING) {
+      model::Request request;
+      request.mutable_resume();
+      ask(source->name(), std::move(request));
+    }
+  }
+}
+
 void Copies::watch() {
   promises_.check_all();
   clock_.after(seconds{10}, [this] { watch(); });
@@ -181,7 +201,7 @@ void Copies::look_after(const state::Cluster& cluster, const state::Cluster& lea
     request.mutable_delete_()->set_confirm(cluster.name());
   } else if (cluster.phase() == state::CLUSTER_PHASE_SUSPENDED) {
     request.mutable_resume();
-  } else if (!wants_proxies(cluster)) {
+  } else if (!state::wants_proxies(cluster)) {
     request.mutable_proxies()->set_count(static_cast<std::uint32_t>(prng_.between(1, 2)));
   } else {
     return;

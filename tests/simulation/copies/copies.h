@@ -19,6 +19,7 @@ class Copies final : public Feature {
   void check(const event::Event& event) override;
   [[nodiscard]] bool is_settled() const override;
   void check_at_rest() override;
+  void allow_deletes() override;
 
  private:
   void begin() override;
