@@ -1,19 +1,11 @@
 #include "api/config/gateways.h"
 
 #include "core/base/text.h"
-#include "reconcilers/runtime/gateway/certificates.h"
-#include "store/os/durable_file.h"
 
 namespace esaas::api::config {
 namespace {
 
 constexpr std::uint64_t kLastPort = 65'535;
-
-void check_supplied(TableReader& reader, std::string_view key, const std::string& path, bool is_authority) {
-  const auto text = store::read_whole(path);
-  const auto contents = text ? gateway::read_supplied(*text, is_authority) : std::unexpected(text.error());
-  if (!contents) reader.mistake(key, "cannot use " + path + ": " + contents.error().detail);
-}
 
 }  // namespace
 
@@ -30,14 +22,11 @@ model::Gateways read_gateways(const toml::table* table, const std::filesystem::p
   gateways.last_port = static_cast<std::uint32_t>(reader.number("last_port", gateways.last_port, 1, kLastPort));
   if (gateways.last_port < gateways.first_port) reader.mistake("last_port", "must be at least first_port");
   reader.texts("certificate_files", gateways.certificate_files);
-  for (std::string& path : gateways.certificate_files) {
-    path = directory / path;
-    check_supplied(reader, "certificate_files", path, false);
-  }
+  // The files are not read here: a failed renewal must not keep a controller from starting.
+  for (std::string& path : gateways.certificate_files) path = directory / path;
   std::filesystem::path authority;
   reader.path("authority_file", authority, directory);
   gateways.authority_file = authority;
-  if (!authority.empty()) check_supplied(reader, "authority_file", authority, true);
   reader.texts("authority_domains", gateways.authority_domains);
   if (!std::ranges::all_of(gateways.authority_domains, is_dns_name))
     reader.mistake("authority_domains", "must list domains in small letters");

@@ -40,10 +40,9 @@ Result<void> check_heir(const state::FleetState& state, const state::Cluster& cl
   if (heir == nullptr || !cluster.has_addresses() || cluster.has_deleted() || state::can_inherit(*heir, cluster))
     return {};
   return fail(ErrorCode::kConflict,
-              fmt::format("the address of {0} passes to {1}, which first needs proxies with the same users, networks, "
-                          "limits and options: esaas cluster proxy set {1}. To end the address instead: esaas cluster "
-                          "proxy set {0} --count 0",
-                          cluster.name(), heir->name()),
+              fmt::format("the address of {0} passes to {1}, which first needs the same {2}: esaas cluster proxy set "
+                          "{1}. To end the address instead: esaas cluster proxy set {0} --count 0",
+                          cluster.name(), heir->name(), fmt::join(state::lacks_to_inherit(*heir, cluster), ", ")),
               "", kRule);
 }
 

@@ -67,6 +67,8 @@ inline constexpr Engines kPaidSecurity{{{7}, {7, 1}}};
 inline constexpr Engines kSecurityPlugin{{}, kAllVersions};
 /// Its Python client calls the option `basic_auth`, not `http_auth`.
 inline constexpr Engines kPythonBasicAuth{since({8})};
+/// Its Python client verifies certificates without being told to.
+inline constexpr Engines kPythonVerifies{since({5}), kAllVersions};
 /// Java programs commonly use the transport port.
 inline constexpr Engines kTransportClients{before({7})};
 /// It reads the cluster state of a build with X-Pack.

@@ -1,6 +1,7 @@
 #include "core/state/addresses.h"
 
 #include <algorithm>
+#include <set>
 
 #include "core/events/event.pb.h"
 #include "core/state/node_facts.h"
@@ -8,13 +9,10 @@
 namespace esaas::state {
 namespace {
 
-std::string without_passwords(model::ProxyAccess access) {
-  for (model::ProxyUser& user : *access.mutable_users()) {
-    user.clear_secret_id();
-    user.clear_secret_version();
-  }
-  std::ranges::sort(*access.mutable_allowed());
-  return access.SerializeAsString();
+std::set<std::string> user_names(const model::ProxyAccess& access) {
+  std::set<std::string> names;
+  for (const model::ProxyUser& user : access.users()) names.insert(user.name());
+  return names;
 }
 
 const model::Following& last_following(const Cluster& cluster) {
@@ -59,10 +57,27 @@ const Cluster* heir_of(const FleetState& state, const Cluster& cluster) {
   return source != nullptr && source->created_seq() < last_following(cluster).seq() ? source : nullptr;
 }
 
-bool can_inherit(const Cluster& heir, const Cluster& cluster) {
-  return !current_proxies(heir).empty() && heir.spec().security() == cluster.spec().security() &&
-         without_passwords(heir.spec().access()) == without_passwords(cluster.spec().access());
+std::vector<std::string> lacks_to_inherit(const Cluster& heir, const Cluster& cluster) {
+  const model::ProxyAccess& has = heir.spec().access();
+  const model::ProxyAccess& needs = cluster.spec().access();
+  const auto same = [](const auto& a, const auto& b) { return a.SerializeAsString() == b.SerializeAsString(); };
+  std::vector<std::string> lacks;
+  for (const auto& [is_there, what] : std::initializer_list<std::pair<bool, const char*>>{
+           {!current_proxies(heir).empty(), "proxies"},
+           {heir.spec().security() == cluster.spec().security(), "security"},
+           {user_names(has) == user_names(needs), "--user"},
+           {std::ranges::is_permutation(has.allowed(), needs.allowed()), "--allow"},
+           {same(has.limits(), needs.limits()), "rate-limit"},
+           {std::ranges::equal(has.address().names(), needs.address().names()), "--name"},
+           {has.address().tls() == needs.address().tls(), "--tls"},
+           {has.address().transport() == needs.address().transport(), "--transport"},
+           {has.address().request_timeout_s() == needs.address().request_timeout_s(), "--request-timeout"}}) {
+    if (!is_there) lacks.emplace_back(what);
+  }
+  return lacks;
 }
+
+bool can_inherit(const Cluster& heir, const Cluster& cluster) { return lacks_to_inherit(heir, cluster).empty(); }
 
 void apply(FleetState& state, const event::AddressAssigned& payload, const event::Event& event) {
   const auto cluster = state.clusters.find(event.cluster());

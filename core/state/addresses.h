@@ -27,6 +27,8 @@ std::string_view heir_name(const Cluster& cluster);
 const Cluster* heir_of(const FleetState& state, const Cluster& cluster);
 /// The heir has proxies that admit the same clients in the same way. Passwords are not compared.
 bool can_inherit(const Cluster& heir, const Cluster& cluster);
+/// What keeps it from that, in the words of the commands.
+std::vector<std::string> lacks_to_inherit(const Cluster& heir, const Cluster& cluster);
 
 void apply(FleetState& state, const event::AddressAssigned& payload, const event::Event& event);
 

@@ -44,7 +44,8 @@ TEST_F(GatewayRoutes, TheRoleReadsNothingElseAndNoPersonHasIt) {
   for (const auto role : {model::TOKEN_ROLE_GATEWAY, model::TOKEN_ROLE_ADMIN})
     EXPECT_EQ(api_.connect(api_.make_token(role, "shop"))->request("GET", "/v1/gateway").status, 403U);
   const auto person =
-      admin_->request("POST", "/v1/people", R"({"name":"anna","grants":[{"tenant":"","role":"gateway"}]})");
+      admin_->request("POST", "/v1/people",
+                      R"({"name":"anna","password":"a-long-password","grants":[{"tenant":"","role":"gateway"}]})");
   EXPECT_TRUE(person.body.contains("each grant needs a role")) << person.body;
 }
 

@@ -121,7 +121,7 @@ TEST_F(AddressesTest, AFormerSourceIsDeletedOnlyWhenItsHeirAdmitsTheSameClients)
   force_switch();
   EXPECT_TRUE(refusal("search", kDeleteSearch).contains("passes to next"));
   add_proxy("next");
-  EXPECT_TRUE(refusal("search", kDeleteSearch).contains("passes to next")) << "its proxies admit every network";
+  EXPECT_TRUE(refusal("search", kDeleteSearch).contains("needs the same --allow:"));
   EXPECT_THAT(behind(100), ElementsAre("search"));
   edit("next").mutable_spec()->mutable_access()->add_allowed("10.0.0.0/8");
   EXPECT_EQ(refusal("search", kDeleteSearch), "");

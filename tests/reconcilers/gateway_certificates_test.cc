@@ -76,6 +76,31 @@ TEST_F(GatewayCertificatesTest, AFileThatCannotBeUsedChangesNothingAndIsReported
   }
 }
 
+TEST_F(GatewayCertificatesTest, ARenewalThatClientsWouldRefuseIsNotServed) {
+  const auto file = folder_.path() / "all.pem";
+  gateways_.certificate_files = {file};
+  EXPECT_TRUE(serving({}).empty()) << "an issued one does not take its place";
+  const std::string supplied = supply("all.pem", "*.example.test");
+  serving({});
+  const auto brief = *tls::make_authority("brief", days{1});
+  const auto renewed = *tls::issue(brief, {"renewed", tls::Use::kServer, {"*.example.test"}, days{90}});
+  const Time today = now_;
+  const auto renew_with = [&](const tls::KeyPair& issuer, Duration later) {
+    EXPECT_TRUE(store::write_privately(file, renewed.certificate + issuer.certificate + renewed.key));
+    now_ = today + later;
+    return serving({}).at(0).pem;
+  };
+  EXPECT_TRUE(renew_with(company_, days{0}).starts_with(supplied));
+  EXPECT_THAT(certificates_.problems(), ElementsAre(HasSubstr("lacks the issuer")));
+  for (const days later : {days{-2}, days{2}}) {
+    EXPECT_TRUE(renew_with(brief, later).starts_with(supplied));
+    EXPECT_THAT(certificates_.problems(), ElementsAre(HasSubstr("valid only from")));
+  }
+  EXPECT_TRUE(renew_with(brief, std::chrono::hours{1}).starts_with(renewed.certificate));
+  EXPECT_THAT(certificates_.problems(), ElementsAre(HasSubstr("valid only until")));
+  EXPECT_EQ(certificates_.authority_for("a.example.test"), brief.certificate);
+}
+
 TEST_F(GatewayCertificatesTest, TheCompanysAuthoritySignsOnlyItsDomains) {
   gateways_.authority_file = folder_.path() / "ca.pem";
   gateways_.authority_domains = {"shop.test"};

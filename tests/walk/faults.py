@@ -77,6 +77,13 @@ def kill_proxy(world, service, dice):
     kill(pick(dice, [pid for container in world.lab.containers() for pid in descendants(container) if is_proxy(pid)]))
 
 
+def kill_gateway(world, service, dice):
+    """It starts again from its files, whether a controller runs or not."""
+    need(world.gateway and not world.is_faulty("gateway"))
+    world.gateway.kill()
+    world.begin_fault("gateway", world.gateway.start, dice.randint(0, 2))
+
+
 def kill_controller(world, service, dice):
     need(not world.is_faulty("controller"))
     if world.esaas.server.poll() is not None:

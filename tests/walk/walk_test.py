@@ -16,6 +16,7 @@ sys.path[1:1] = [str(Path(__file__).resolve().parents[1] / folder) for folder in
 import engines  # noqa: E402
 import on_kubernetes  # noqa: E402
 from checker import Violation  # noqa: E402
+from gateway import Gateway  # noqa: E402
 from installation import UNCONFINED, Installation, can_confine, skip  # noqa: E402
 from journal import Journal  # noqa: E402
 from mesos_lab import AgentSpec, MesosLab, Unavailable, make_file_system  # noqa: E402
@@ -75,6 +76,8 @@ def isolate(world):
 def begin(world, sizes):
     version, asked = world.engines[0], []
     world.esaas.start()
+    if world.gateway:
+        world.gateway.start()
     world.request("tenant", "create", TENANT)
     for number, nodes in enumerate(sizes):
         service = Service(chr(ord("a") + number))
@@ -89,6 +92,7 @@ def begin(world, sizes):
             world.esaas.run("operation", "wait", world.set_client_user(service.front))
         world.request("cluster", "snapshot", "register", service.front, REPOSITORY)
     world.look()
+    world.esaas.wait("the first address answers", lambda: not Settling.at_address(world.services[0], lambda service: service.ask("/") and []))
     for service in world.services:
         for index, replicas in ((SINGLE, 0), (DOUBLE, 1)):
             service.ask(f"/{index}", {"settings": {"number_of_shards": 2, "number_of_replicas": replicas}}, "PUT", timeout=60)
@@ -121,6 +125,8 @@ def finish(world):
     for cluster in sorted(world.clusters.values(), key=lambda cluster: "following" not in cluster):
         name = cluster["name"]
         esaas.run("cluster", "unprotect", name, "--wait", check=False)
+        if "following" in cluster and world.gateway:  # its address ends, and is not inherited
+            esaas.run("cluster", "proxies", name, "--count", "0", "--wait", check=False)
         esaas.run("cluster", "delete", name, "--now", "--confirm", name, "--wait", "--timeout", str(240 * esaas.patience))
     if world.kubernetes:
         held = ("get", "pods,services,pvc,secrets,pdb", "--all-namespaces", "--selector=esaas/cluster", "--output=name")
@@ -184,7 +190,8 @@ def walk_on_mesos(options, journal):
         isolate(world)
         mount_disks(world)
         lab.start()
-        run(world, options)
+        with contextlib.closing(Gateway(esaas, options.first_agent_address.replace(".71.", ".72."))) as world.gateway:
+            run(world, options)
 
 
 def main():

@@ -65,6 +65,8 @@ class World:
         """`lab` is the Mesos. One of the two platforms may be None."""
         self.esaas, self.lab, self.journal, self.engines = esaas, lab, journal, engines
         self.kubernetes = kubernetes
+        self.gateway = None  # with one, the first service's clients know only its URL
+        self._urls = {}  # by cluster, each read once
         self.services = []
         self.clusters = {}  # by name, as of the last look
         self.faults = []  # those in force
@@ -140,11 +142,22 @@ class World:
                     raise Violation(f"{service.front} is gone, and nobody deleted it for good")
                 service.members = [name for name in service.members if name in self.clusters]
                 front = self.clusters[service.front]
-                service.addresses = [self.reach(service, front, each["url"]) for each in front["endpoints"]]
+                service.addresses = [self.reach(service, front, url) for url in self.urls_of(service, front)]
         for cluster in self.clusters.values():
             for hold in cluster["holds"]:
                 if hold["rule"] in ("planning_failed", "planning_hung"):
                     raise Violation(f"{cluster['name']} is set aside: {hold['why']}")
+
+    def urls_of(self, service, front):
+        """Only the scheme of a gateway's URL may change, with security."""
+        own = [each["url"] for each in front["endpoints"]]
+        if not own or not self.gateway or service is not self.services[0]:
+            return own
+        if front["name"] not in self._urls:
+            connection = self.get(f"/v1/clusters/{front['name']}/connection")
+            need(connection["is_lasting"])
+            self._urls[front["name"]] = connection["url"].split("://")[1]
+        return [own[0].split("://")[0] + "://" + self._urls[front["name"]]]
 
     def reach(self, service, cluster, endpoint):
         """Clients keep the authority that they were given."""

@@ -22,6 +22,8 @@ std::string connection_text(const std::string& name, const json::object& connect
   }
   if (connection.contains("ca_certificate"))
     text += "Authority  esaas cluster show " + name + " --ca > " + name + "-ca.pem\n";
+  if (string_at(connection, {"snippets", "curl"}).contains("ES_PASSWORD"))
+    text += "Password   The code reads it from the environment variable ES_PASSWORD.\n";
   for (const char* language : {"curl", "Python", "Java"}) {
     text.append("\n").append(language).append(":\n").append(text_at(connection, {"snippets", lower_case(language)}));
   }
@@ -92,7 +94,14 @@ int print_endpoints(const Session& session, const Patch& given) {
     for (const char* member : {"url", "kibana_url", "serves"}) {
       if (connection.contains(member)) first[member] = connection.at(member);
     }
-    items.insert(items.begin(), std::move(first));
+    json::array rows;
+    rows.push_back(first);
+    first.erase("kibana_url");
+    for (const json::value& url : array_at(connection, {"other_urls"})) {
+      first["url"] = url;
+      rows.push_back(first);
+    }
+    items.insert(items.begin(), rows.begin(), rows.end());
   }
   const int code =
       session.print_items(items, {{"NODE", "node"}, {"URL", "url"}, {"KIBANA", "kibana_url"}, {"SERVES", "serves"}});

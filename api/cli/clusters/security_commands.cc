@@ -22,7 +22,7 @@ int print_authority(const Session& session, const Patch& given) {
   // That of the gateways, so that one file serves for every address. An older server has no such route.
   const auto connection = session.get(cluster_path(given.cluster, "/connection")).value_or(json::object());
   if (const std::string other = text_at(connection, {"ca_certificate"}); !certificates.contains(other))
-    certificates += other;
+    certificates.insert(0, other);
   if (certificates.empty()) {
     return print_error(fail(ErrorCode::kConflict, "cluster " + given.cluster +
                                                       (security->at("enabled").as_bool() ? " has not started a node yet"

@@ -44,7 +44,7 @@ class Gateway {
     report(restart());
     for (const timespec poll{.tv_sec = kGatewayPoll.count(), .tv_nsec = 0};;) {
       if (std::chrono::steady_clock::now() >= not_before_) report(follow());
-      if (::sigtimedwait(&signals, nullptr, &poll) > 0) return stop_gateway();
+      if (::sigtimedwait(&signals, nullptr, &poll) > 0) return;
       if (const auto restarted = restart(); !restarted) report(restarted);
     }
   }
@@ -124,14 +124,14 @@ class Gateway {
   std::chrono::steady_clock::time_point not_before_;
 };
 
-/// HAProxy's files are named relative to it, since the path of a socket is limited.
-Result<void> enter_data_dir(const std::string& path) {
+/// HAProxy's files are named relative to it, since the path of a socket is limited. Returns the descriptor of its lock.
+Result<int> enter_data_dir(const std::string& path) {
   std::error_code error;
   if (std::filesystem::create_directories(path, error))
     std::filesystem::permissions(path, std::filesystem::perms::owner_all, error);
   if (::chdir(path.c_str()) != 0) return store::io_error("enter", path);
-  // The lock lasts as long as the process.
-  if (::flock(::open("lock", O_CREAT | O_RDWR | O_CLOEXEC, 0600), LOCK_EX | LOCK_NB) == 0) return {};
+  const int lock = ::open("lock", O_CREAT | O_RDWR | O_CLOEXEC, 0600);
+  if (::flock(lock, LOCK_EX | LOCK_NB) == 0) return lock;
   if (errno != EWOULDBLOCK) return store::io_error("lock", path);
   return fail(ErrorCode::kConflict, "another gateway uses " + path);
 }
@@ -145,13 +145,15 @@ Result<void> run_gateway(Session session, GatewayCommand command) {
   }
   if (command.program.contains('/')) command.program = std::filesystem::absolute(command.program, error);
   ESAAS_CHECK(session.connect());
-  ESAAS_CHECK(enter_data_dir(command.data_dir));
+  ESAAS_TRY(const int lock, enter_data_dir(command.data_dir));
   ::signal(SIGPIPE, SIG_IGN);
   sigset_t signals;
   ::sigemptyset(&signals);
   for (const int signal : {SIGTERM, SIGINT}) ::sigaddset(&signals, signal);
   ::pthread_sigmask(SIG_BLOCK, &signals, nullptr);
   Gateway(session, command).run(signals);
+  // A successor may start while the last requests end.
+  stop_gateway([lock] { ::close(lock); });
   return {};
 }
 

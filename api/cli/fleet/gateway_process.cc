@@ -69,11 +69,12 @@ Result<void> load_gateway(const std::string& program, const std::map<std::string
   return {};
 }
 
-void stop_gateway() {
+void stop_gateway(const std::function<void()>& on_closing) {
   const pid_t pid = gateway_pid();
   if (pid <= 0) return;
   pollfd end{.fd = static_cast<int>(::syscall(SYS_pidfd_open, pid, 0)), .events = POLLIN, .revents = 0};
   ::kill(pid, SIGUSR1);
+  on_closing();
   if (end.fd < 0) return;
   ::poll(&end, 1, -1);
   ::close(end.fd);

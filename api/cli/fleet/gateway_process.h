@@ -3,6 +3,7 @@
 // `esaas gateway`, whose next start takes it over. Blocking.
 
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <string>
 
@@ -19,8 +20,8 @@ Result<void> start_gateway(const std::string& program);
 /// The same with these files, which are stored only if HAProxy takes them.
 Result<void> load_gateway(const std::string& program, const std::map<std::string, std::string>& files);
 
-/// Closes its ports, and waits until its requests have ended.
-void stop_gateway();
+/// Tells it to close its ports, calls `on_closing`, and waits until its requests have ended.
+void stop_gateway(const std::function<void()>& on_closing);
 
 /// Why HAProxy could not listen there; empty if it could.
 std::string why_port_is_taken(const std::string& address, std::uint16_t port);

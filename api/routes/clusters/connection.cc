@@ -39,7 +39,7 @@ Result<std::optional<std::string>> add_addresses(const Foundation& foundation, c
   const std::string host = gateways.host_of(own->name());
   connection["url"] = url_of(has_tls, host, own->port());
   connection["is_lasting"] = true;
-  connection["serves"] = gateway::is_served(cluster);
+  connection["serves"] = gateway::is_served(cluster) && foundation.gateways->is_served(foundation.now());
   if (own->transport_port() != 0 && cluster.spec().access().address().transport())
     connection["transport"] = host_and_port(host, own->transport_port());
   json::array others;

@@ -461,7 +461,7 @@ connection:
   properties:
     url: {type: string, description: 'At the gateways; without them that of its Service, or of its first proxy'}
     is_lasting: {type: boolean, description: It outlives the proxies' machines}
-    serves: {type: boolean, description: A proxy serves behind it}
+    serves: {type: boolean, description: A proxy serves behind it and a gateway is up to date if it needs one}
     kibana_url: {type: string}
     service_url: {type: string, description: Within Kubernetes}
     other_urls: {type: array, items: {type: string}, description: 'Added names, and the addresses of deleted clusters that led here'}

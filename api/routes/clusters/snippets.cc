@@ -15,6 +15,7 @@ std::string python_snippet(const Destination& to) {
   const bool is_opensearch = model::engine_product(to.version) == "opensearch";
   const std::string_view number = model::engine_number(to.version);
   std::string options;
+  if (to.url.starts_with("https:") && !can::kPythonVerifies.contains(to.version)) options += ", verify_certs=True";
   if (!to.ca_file.empty()) options += fmt::format(", ca_certs=\"{}\"", to.ca_file);
   if (!to.user.empty()) {
     options += fmt::format(R"(, {}=("{}", os.environ["ES_PASSWORD"]))",
@@ -30,8 +31,12 @@ std::string python_snippet(const Destination& to) {
 std::string java_snippet(const Destination& to) {
   const bool is_opensearch = model::engine_product(to.version) == "opensearch";
   std::string text = fmt::format(
-      "// Maven: org.{0}.client:{0}-rest-client\nvar builder = RestClient.builder(HttpHost.create(\"{1}\"));\n",
-      is_opensearch ? "opensearch" : "elasticsearch", to.url);
+      "// Maven: org.{0}.client:{0}-rest-client{2}\n"
+      "import java.io.*; import java.security.KeyStore; import java.security.cert.*; import java.util.Base64;\n"
+      "import org.apache.http.*; import org.apache.http.message.*; import org.apache.http.ssl.*;\n"
+      "import org.apache.http.util.*; import org.{0}.client.*;\n\n"
+      "var builder = RestClient.builder(HttpHost.create(\"{1}\"));\n",
+      is_opensearch ? "opensearch" : "elasticsearch", to.url, is_opensearch ? ", 2.x" : ", 7.x or 8.x");
   if (!to.user.empty()) {
     text += fmt::format(
         "var login = Base64.getEncoder().encodeToString((\"{}:\" + System.getenv(\"ES_PASSWORD\")).getBytes());\n"

@@ -42,6 +42,7 @@ using command::kCopyIsStalled;
 constexpr std::string_view kBlocks = "Blocks the switch: ";
 constexpr Duration kRetryPause = std::chrono::seconds{5};
 constexpr Duration kProxiesMoveWithin = std::chrono::minutes{1};
+constexpr Duration kBulksEndWithin = std::chrono::seconds{10};
 /// The proxies close their last connections meanwhile.
 constexpr Duration kClientsAreToldAfter = std::chrono::seconds{10};
 constexpr std::size_t kFindingsMax = 20;
@@ -446,10 +447,16 @@ class Follower {
     return true;
   }
 
+  void wait_for_bulks() {
+    if (view_.now() >= from_us(next_.since_at_us()) + kBulksEndWithin)
+      hold(rule::kWaitsForProxies, "The write block waits for bulk requests that are under way through the proxies.");
+    draft_.check_soon();
+  }
+
   void last_pass() {
     if (!wants_switch()) return enter(model::COPY_STAGE_UNBLOCKING, "The switch is no longer wanted.");
     if (exceeds_block_limit()) return;
-    if (report_ == nullptr) return source_may_get_bulks(view_) ? draft_.check_soon() : order();
+    if (report_ == nullptr) return source_may_get_bulks(view_) ? wait_for_bulks() : order();
     if (!report_->result && report_->result.error().rule == copy::kWritesHaveEnded) return order();
     if (!report_->result) return fail_last_pass(report_->result.error().detail);
     const CopyResult& result = *report_->result;

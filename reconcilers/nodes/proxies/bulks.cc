@@ -9,13 +9,15 @@
 namespace esaas::reconcile {
 namespace {
 
-constexpr Duration kBulksEndWithin = std::chrono::seconds{30};
+constexpr Duration kProxiesAreToldWithin = std::chrono::seconds{30};
 
 /// The answer that confirms the servers also counts the requests, so no count is from before it.
 bool passes_bulks(const View& view, const state::Cluster& front, const state::Node& node) {
   const model::NodeGroup* group = state::find_group(front.spec(), node.group());
   if (group == nullptr || !state::is_proxy(*group) || !state::takes_requests(node)) return false;
-  if (!front.defers_bulks() || node.servers_applied_seq() < front.servers_seq()) return true;
+  if (!front.defers_bulks() || node.servers_applied_seq() < front.servers_seq()) {
+    if (view.now() < from_us(view.cluster().following().since_at_us()) + kProxiesAreToldWithin) return true;
+  }
   const FleetProxies* fleet = view.input().fleet_proxies;
   if (fleet == nullptr || !fleet->contains(front.name())) return false;
   const ProxyObservations& proxies = fleet->at(front.name());
@@ -35,7 +37,6 @@ bool shall_defer_bulks(const View& view) {
 }
 
 bool source_may_get_bulks(const View& view) {
-  if (view.now() >= from_us(view.cluster().following().since_at_us()) + kBulksEndWithin) return false;
   std::vector<const state::Cluster*> fronts = state::followers_of(*view.input().fleet, *view.source());
   fronts.push_back(view.source());
   return std::ranges::any_of(fronts, [&](const state::Cluster* front) {

@@ -10,7 +10,7 @@ namespace esaas::reconcile {
 bool shall_defer_bulks(const View& view);
 
 /// Of a follower in its last pass: the block has to wait, since a bulk request may still be on its way to the source.
-/// It waits for half a minute at most.
+/// A proxy that cannot be told is waited for only half a minute.
 bool source_may_get_bulks(const View& view);
 
 }  // namespace esaas::reconcile

@@ -1,5 +1,5 @@
 #pragma once
-// When a cluster's only proxy needs a stand-in (proxies/stand_ins.h) before it stops. Pure.
+// When a cluster's only proxy needs a stand-in (../stand_ins.h) before it stops. Pure.
 
 #include "reconcilers/plan/view.h"
 

@@ -15,8 +15,6 @@ bool covers(const std::string& pattern, const std::string& name) {
   return pattern == name || (dot != std::string::npos && pattern == "*" + name.substr(dot));
 }
 
-}  // namespace
-
 Result<tls::Contents> read_supplied(const std::string& text, bool is_authority) {
   ESAAS_TRY(tls::Contents contents, tls::inspect(text));
   if (is_authority && !contents.is_authority)
@@ -28,11 +26,17 @@ Result<tls::Contents> read_supplied(const std::string& text, bool is_authority) 
   return contents;
 }
 
+}  // namespace
+
 void Certificates::read(const std::string& path, bool is_authority, Time now) {
   const auto renew = [&]() -> Result<void> {
     ESAAS_TRY(std::string text, store::read_whole(path));
     if (const auto known = files_.find(path); known != files_.end() && known->second.text == text) return {};
     ESAAS_TRY(tls::Contents contents, read_supplied(text, is_authority));
+    if (files_.contains(path) && (now < contents.begins_at || now >= contents.expires_at)) {
+      return fail(ErrorCode::kInvalidArgument, "it or its issuer is valid only from " + to_rfc3339(contents.begins_at) +
+                                                   " to " + to_rfc3339(contents.expires_at));
+    }
     files_.insert_or_assign(path, File{std::move(text), std::move(contents)});
     return {};
   };
@@ -47,7 +51,7 @@ void Certificates::refresh(const tls::KeyPair& own_authority, Time now) {
   problems_.clear();
   for (const std::string& path : gateways_.certificate_files) read(path, false, now);
   if (gateways_.authority_file.empty()) {
-    authority_ = {own_authority.certificate, own_authority.certificate, own_authority.key, {}, {}, true};
+    authority_ = {own_authority.certificate, own_authority.certificate, own_authority.key, {}};
     return;
   }
   read(gateways_.authority_file, true, now);
@@ -55,6 +59,11 @@ void Certificates::refresh(const tls::KeyPair& own_authority, Time now) {
   if (supplied == files_.end() || (authority_ && authority_->chain == supplied->second.contents.chain)) return;
   authority_ = supplied->second.contents;
   issued_.clear();
+}
+
+bool Certificates::lacks_a_file() const {
+  return !std::ranges::all_of(gateways_.certificate_files,
+                              [&](const std::string& path) { return files_.contains(path); });
 }
 
 const tls::Contents* Certificates::supplied_for(const std::string& name) const {
@@ -82,6 +91,7 @@ std::optional<std::string> Certificates::issued_for(const std::string& name, Tim
 }
 
 std::vector<Served> Certificates::serving(const std::set<std::string>& names, Time now) {
+  if (lacks_a_file()) return {};
   const std::string all = gateways_.host_of("*");
   std::erase_if(issued_, [&](const auto& one) { return one.first != all && !names.contains(one.first); });
   std::vector<Served> served;
@@ -108,7 +118,8 @@ std::vector<Served> Certificates::serving(const std::set<std::string>& names, Ti
 }
 
 std::string Certificates::authority_for(const std::string& host) const {
-  return supplied_for(host) != nullptr || !authority_ ? "" : authority_->last;
+  if (const tls::Contents* supplied = supplied_for(host)) return supplied->has_root ? supplied->last : "";
+  return authority_ && !lacks_a_file() ? authority_->last : "";
 }
 
 }  // namespace esaas::gateway

@@ -25,10 +25,11 @@ class Certificates {
 
   /// Reads the supplied files again. One that cannot be used keeps what it held before.
   void refresh(const tls::KeyPair& own_authority, Time now);
-  /// For the domain, which is first, and these names. Without a usable authority only the supplied ones.
+  /// For the domain, which is first, and these names. Without a usable authority only the supplied ones. None while a
+  /// supplied file has never been usable: an issued certificate would take its place.
   std::vector<Served> serving(const std::set<std::string>& names, Time now);
 
-  /// What a client has to trust for this host, in PEM; empty: the issuer of a supplied certificate.
+  /// What a client has to trust for this host, in PEM; empty: a root that a supplied file does not have.
   [[nodiscard]] std::string authority_for(const std::string& host) const;
   /// Sentences about files that cannot be used, or expire soon.
   [[nodiscard]] const std::vector<std::string>& problems() const { return problems_; }
@@ -43,6 +44,7 @@ class Certificates {
     Time at;
   };
   void read(const std::string& path, bool is_authority, Time now);
+  [[nodiscard]] bool lacks_a_file() const;
   [[nodiscard]] const tls::Contents* supplied_for(const std::string& name) const;
   std::optional<std::string> issued_for(const std::string& name, Time now);
 
@@ -53,8 +55,5 @@ class Certificates {
   std::map<std::string, Issued> issued_;
   std::vector<std::string> problems_;
 };
-
-/// For a configuration's check. kInvalidArgument says what is wrong with the file.
-Result<tls::Contents> read_supplied(const std::string& text, bool is_authority);
 
 }  // namespace esaas::gateway

@@ -64,7 +64,10 @@ Result<std::shared_ptr<const Table::Edition>> Table::read(const loop::Front& fro
   // The gateways keep what they have, which is better than a table without these addresses.
   ESAAS_CHECK(read);
   edition.certificates = certificates_.serving(edition.routes.tls_names, now);
-  if (edition.certificates.empty()) return fail(ErrorCode::kUnavailable, "there is no certificate for the gateways");
+  if (edition.certificates.empty()) {
+    const std::vector<std::string>& problems = certificates_.problems();
+    return fail(ErrorCode::kUnavailable, problems.empty() ? "there is no certificate for the gateways" : problems[0]);
+  }
   edition.version = version_of(edition);
   edition_ = std::make_shared<const Edition>(std::move(edition));
   authorities_ = std::move(authorities);
@@ -77,6 +80,12 @@ Result<std::shared_ptr<const Table::Edition>> Table::read(const loop::Front& fro
 void Table::note_served(Time now) {
   const std::lock_guard lock(status_mutex_);
   served_at_ = now;
+  was_served_ = true;
+}
+
+bool Table::is_served(Time now) const {
+  const std::lock_guard lock(status_mutex_);
+  return was_served_ && now < served_at_ + kMissedAfter;
 }
 
 Result<std::string> Table::authority_for(const std::string& host, Time now) {

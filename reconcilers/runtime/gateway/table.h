@@ -36,6 +36,8 @@ class Table {
   Result<std::shared_ptr<const Edition>> read(const loop::Front& front, Time now);
   /// A gateway has said that it serves the edition that it got last.
   void note_served(Time now);
+  /// One has said so lately.
+  [[nodiscard]] bool is_served(Time now) const;
   /// As Certificates::authority_for.
   Result<std::string> authority_for(const std::string& host, Time now);
   /// What is wrong with the gateways and their certificates. It waits for no disk.
@@ -57,7 +59,8 @@ class Table {
   std::chrono::steady_clock::duration making_took_{};
 
   mutable std::mutex status_mutex_;
-  Time served_at_;
+  Time served_at_;  // or when this table was made
+  bool was_served_ = false;
   std::vector<std::string> problems_;
 };
 

@@ -6,6 +6,7 @@
 #include <openssl/rand.h>
 #include <openssl/x509v3.h>
 
+#include <algorithm>
 #include <array>
 #include <ctime>
 #include <memory>
@@ -113,6 +114,21 @@ std::vector<std::string> names_of(X509* certificate) {
   return names;
 }
 
+Time time_of(const ASN1_TIME* time) {
+  std::tm parts{};
+  return ASN1_TIME_to_tm(time, &parts) == 1 ? Time(std::chrono::seconds{timegm(&parts)}) : Time();
+}
+
+bool has_signed(const Certificate& issuer, const Certificate& subject) {
+  return X509_verify(subject.get(), X509_get0_pubkey(issuer.get())) == 1;
+}
+
+/// Null: `chain` lacks the issuer of its first certificate.
+X509* issuer_in(const std::vector<Certificate>& chain) {
+  const auto found = std::ranges::find_if(chain, [&](const Certificate& one) { return has_signed(one, chain[0]); });
+  return found == chain.end() ? nullptr : found->get();
+}
+
 }  // namespace
 
 Result<Contents> inspect(const std::string& pem) {
@@ -121,22 +137,28 @@ Result<Contents> inspect(const std::string& pem) {
   const Key key(PEM_read_bio_PrivateKey(buffer_of(pem).get(), nullptr, nullptr, no_password.data()));
   const Buffer text = buffer_of(pem);
   Contents contents;
-  bool has_key = false;
-  while (const Certificate certificate{PEM_read_bio_X509(text.get(), nullptr, nullptr, no_password.data())}) {
+  std::vector<Certificate> chain;
+  while (Certificate certificate{PEM_read_bio_X509(text.get(), nullptr, nullptr, no_password.data())}) {
     const Buffer written(BIO_new(BIO_s_mem()));
     if (PEM_write_bio_X509(written.get(), certificate.get()) != 1) return failed();
-    if (std::tm end{}; contents.chain.empty() && ASN1_TIME_to_tm(X509_get0_notAfter(certificate.get()), &end) == 1) {
-      has_key = key && X509_check_private_key(certificate.get(), key.get()) == 1;
-      contents.names = names_of(certificate.get());
-      contents.expires_at = Time(std::chrono::seconds{timegm(&end)});
-      contents.is_authority = X509_check_ca(certificate.get()) != 0;
-    }
     contents.last = text_of(written);
     contents.chain += contents.last;
+    chain.push_back(std::move(certificate));
   }
   ERR_clear_error();
-  if (contents.chain.empty()) return fail(ErrorCode::kInvalidArgument, "it has no certificate in PEM");
+  if (chain.empty()) return fail(ErrorCode::kInvalidArgument, "it has no certificate in PEM");
+  X509* first = chain.front().get();
+  X509* issuer = chain.size() == 1 ? first : issuer_in(chain);
+  const bool has_key = key && X509_check_private_key(first, key.get()) == 1;
+  contents.has_root = has_signed(chain.back(), chain.back());
+  ERR_clear_error();
   if (!has_key) return fail(ErrorCode::kInvalidArgument, "it lacks the unencrypted key of its first certificate");
+  if (issuer == nullptr)
+    return fail(ErrorCode::kInvalidArgument, "its chain lacks the issuer of its first certificate");
+  contents.names = names_of(first);
+  contents.is_authority = X509_check_ca(first) != 0;
+  contents.begins_at = std::max(time_of(X509_get0_notBefore(first)), time_of(X509_get0_notBefore(issuer)));
+  contents.expires_at = std::min(time_of(X509_get0_notAfter(first)), time_of(X509_get0_notAfter(issuer)));
   const Buffer written(BIO_new(BIO_s_mem()));
   if (PEM_write_bio_PrivateKey(written.get(), key.get(), nullptr, nullptr, 0, nullptr, nullptr) != 1) return failed();
   contents.key = text_of(written);

@@ -31,11 +31,14 @@ struct Contents {
   std::string last;                ///< the last of them
   std::string key;                 ///< of the first
   std::vector<std::string> names;  ///< the DNS names and IP addresses of the first, in small letters
-  Time expires_at;
+  /// When the first and its issuer are both valid. Clients may know another way from there to a root.
+  Time begins_at = {};
+  Time expires_at = {};
   bool is_authority = false;
+  bool has_root = false;  ///< the last has signed itself
 };
 
-/// kInvalidArgument: it lacks a certificate, or that one's unencrypted key.
+/// kInvalidArgument: it lacks a certificate, or that one's unencrypted key, or has the chain of another one.
 Result<Contents> inspect(const std::string& pem);
 
 Result<KeyPair> make_authority(const std::string& name, Duration lifetime);

@@ -1,4 +1,4 @@
-#include "reconcilers/nodes/proxies/stand_ins.h"
+#include "reconcilers/nodes/stand_ins.h"
 
 #include "core/events/event.pb.h"
 #include "core/state/companions.h"
