@@ -89,6 +89,7 @@ Result<loop::Accepted> FakeFront::accept(const loop::Submission& submission) {
   command::Context context{.now = kTestNow + later, .caller = submission.caller, .next_seq = state_.seq() + 1};
   if (plugins) context.plugins = &*plugins;
   context.companions = test_companions();
+  context.gateways = &gateways;
   ESAAS_TRY(auto events, command::decide(state_, submission.command, context));
   loop::Accepted accepted{.operation_id = events.front().operation_id(), .seq = context.next_seq};
   const auto cluster_name = events.front().cluster();
@@ -152,6 +153,7 @@ void FakeFront::preview(loop::Submission submission, std::function<void(Result<l
   command::Context context{.now = kTestNow + later, .caller = submission.caller, .next_seq = state_.seq() + 1};
   if (plugins) context.plugins = &*plugins;
   context.companions = test_companions();
+  context.gateways = &gateways;
   auto events = command::decide(state_, submission.command, context);
   Result<loop::Preview> result;
   if (events) {
@@ -329,6 +331,7 @@ void FakeFront::begin_next(const std::string& cluster) {
   const std::lock_guard lock(mutex_);
   command::Context context{.now = kTestNow + later, .caller = {}, .next_seq = state_.seq() + 1};
   context.companions = test_companions();
+  context.gateways = &gateways;
   auto events = command::start_next_operation(state_, *state_.find_cluster(cluster), context);
   if (!events.empty()) stamp_and_append(std::move(events));
 }

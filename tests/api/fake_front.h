@@ -15,6 +15,7 @@
 
 #include "core/base/time.h"
 #include "core/events/event.pb.h"
+#include "core/model/gateways.h"
 #include "core/state/fleet_state.h"
 #include "reconcilers/loop/front.h"
 #include "tests/api/fake_secrets.h"
@@ -68,6 +69,7 @@ class FakeFront : public loop::Front {
   es::RequestAnswer engine_answer{200, "{}"};
   loop::EngineRead engine_read;  ///< of the last read_documents
   haproxy::Searches searches;
+  model::Gateways gateways;
   std::optional<loop::TaskLog> node_log;
   loop::TaskOnAgent log_asked_of;                                        ///< by the last read_log
   std::optional<std::set<std::pair<std::string, std::string>>> plugins;  ///< of the catalogue; else none is checked

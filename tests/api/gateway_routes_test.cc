@@ -1,5 +1,6 @@
 // What gateways and applications are told of a cluster's address.
 
+#include <google/protobuf/text_format.h>
 #include <gtest/gtest.h>
 
 #include "core/base/json_reading.h"
@@ -36,6 +37,23 @@ TEST_F(GatewayRoutes, AGatewayGetsTheKeysOnlyWhenItLacksThem) {
   EXPECT_FALSE(
       gateway_->request("GET", "/v1/gateway?serving=" + text_at(first.json(), {"version"})).body.contains("KEY"));
   EXPECT_TRUE(gateway_->request("GET", "/v1/gateway/addresses").body.contains("search.example.test"));
+}
+
+TEST_F(GatewayRoutes, ATransportPortLeadsToTheDataNodesThatHaveJoined) {
+  set_access(R"({"allowed":["10.0.0.0/8"],"address":{"transport":true}})");
+  api_.add_nodes("search", 2);
+  const auto append = [&](const std::string& text) {
+    event::Event event;
+    ASSERT_TRUE(google::protobuf::TextFormat::ParseFromString("cluster: 'search' " + text, &event));
+    api_.front.append(event);
+  };
+  append("address_assigned { address { name: 'search' port: 20000 transport_port: 20001 } }");
+  append("place_intended { node: 'data-0' place { hostname: 'a' transport_port: 9300 volume_id: 'v' } }");
+  append("place_reserved { node: 'data-0' volume_id: 'v' }");
+  append("node_joined { node: 'data-0' task_id: '" + api_.launch("search", "data-0") + "' }");
+  const auto routes = gateway_->request("GET", "/v1/gateway/addresses").json();
+  EXPECT_EQ(text_at(array_at(routes, {"items"}).at(0), {"transport"}),
+            R"({"port":20001,"allowed":["10.0.0.0/8"],"nodes":[{"host":"a","port":9300}]})");
 }
 
 TEST_F(GatewayRoutes, TheRoleReadsNothingElseAndNoPersonHasIt) {

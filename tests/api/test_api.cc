@@ -13,9 +13,9 @@ namespace esaas::api {
 TestApi::TestApi(http::Limits limits, std::size_t threads, jobs::BackupService* backups,
                  const std::string& gateway_domain) {
   std::shared_ptr<gateway::Table> gateways;
+  front.gateways.domain = gateway_domain;
   if (!gateway_domain.empty() && gateway::ensure_secret(secrets))
-    gateways =
-        std::make_shared<gateway::Table>(model::Gateways{gateway_domain}, std::chrono::days{30}, secrets, kTestNow);
+    gateways = std::make_shared<gateway::Table>(front.gateways, std::chrono::days{30}, secrets, kTestNow);
   for (const char* tenant : {"shop", "other"}) front.must(command::CreateTenant{tenant});
   admin_token = make_token(model::TOKEN_ROLE_ADMIN, "");
   service_ = std::make_unique<ApiService>(
