@@ -226,8 +226,11 @@ repository_root = "{self.repositories}"
         return json.loads(self.run(*words, "--json", **options).stdout)
 
     def get(self, path):
-        token = (self.data / "admin-token").read_text().strip()
-        request = urllib.request.Request(f"http://127.0.0.1:{self.port}{path}", headers={"Authorization": f"Bearer {token}"})
+        return self.send("GET", path)
+
+    def send(self, method, path, body=None):
+        headers = {"Authorization": "Bearer " + (self.data / "admin-token").read_text().strip(), "Content-Type": "application/json"}
+        request = urllib.request.Request(f"http://127.0.0.1:{self.port}{path}", body and json.dumps(body).encode(), headers, method=method)
         with urllib.request.urlopen(request, timeout=30 * self.patience) as answer:
             return json.loads(answer.read())
 

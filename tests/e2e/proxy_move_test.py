@@ -62,7 +62,9 @@ class ProxyMove(ClusterStory):
         self.esaas.run("tenant", "create", "shop")
         self.create_of(self.esaas.version, 1)
         host = self.esaas.nodes(CLUSTER)["data-0"]["place"]["hostname"]
-        self.do("proxies", "--count", "1", "--constraint", f"hostname unlike {host}")  # so that no master has to move
+        apart = [{"attribute": "hostname", "operator": "unlike", "value": host}]  # so that no master has to move
+        asked = self.esaas.send("PUT", f"/v1/clusters/{CLUSTER}/proxies", {"count": 1, "constraints": apart})
+        self.esaas.run("operation", "wait", asked["operation_id"])
         self.evacuate()
         self.override()
         self.delete()
