@@ -20,7 +20,7 @@ from installation import TOP
 # What a reader is told to expect, by the beginning of the command.
 EXPECTED = {
     "esaas cluster index list demo": r"books +green.*\nvisits +green",
-    'curl -sS "$NODE/books/_search': "Pride and Prejudice",
+    'curl -sS "$URL/books/_search': "Pride and Prejudice",
     "esaas cluster snapshot restore": "succeeded",
     "esaas capacity": "The largest node that fits",
     "esaas cluster scale demo 50": "would fit with 6 nodes",
