@@ -32,6 +32,11 @@ bool needs_replacement(const Cluster& cluster, const model::NodeGroup& group, co
          !is_same_definition(inputs.definition(), group);
 }
 
+bool restarts_companions(const Cluster& cluster, const model::Request& request) {
+  const model::NodeGroup* group = find_group(cluster.spec(), request.restart().group());
+  return group != nullptr && is_companion(*group);
+}
+
 const model::NodeGroup* companion_of(const Cluster& cluster, const model::Request& request) {
   const std::string& name = request.has_set_companion()      ? request.set_companion().name()
                             : request.has_remove_companion() ? request.remove_companion().name()

@@ -15,6 +15,8 @@ bool is_same_definition(const model::NodeGroup& left, const model::NodeGroup& ri
 /// keeps working until a second one has passed the health check with the new definition.
 bool needs_replacement(const Cluster& cluster, const model::NodeGroup& group, const Node& node);
 
+/// The request restarts a group of proxies, of Kibana or with a kind, and so no node of the engine.
+bool restarts_companions(const Cluster& cluster, const model::Request& request);
 /// The group with a kind that the request is about, or null.
 const model::NodeGroup* companion_of(const Cluster& cluster, const model::Request& request);
 

@@ -40,9 +40,18 @@ TEST(Consequences, ARestartOfProxiesTellsOfRequestsAndNotOfData) {
   EXPECT_THAT(told(cluster_of(3, 2), request),
               HasSubstr("2 nodes restart, one at a time; the cluster stays available.\nA proxy finishes its requests"));
   state::Cluster one = cluster_of(3, 1);
+  one.mutable_spec()->set_version("2.3.3");
+  EXPECT_THAT(told(one, request), testing::Not(testing::ContainsRegex("can lose the writes|own volume")));
   EXPECT_THAT(told(one, request), HasSubstr("while its only proxy restarts.\nRequests under way get 30 s"));
   one.mutable_addresses()->add_items()->set_port(20'000);
   EXPECT_THAT(told(one, request), HasSubstr("The URL at the gateways stays available if an agent has room"));
+}
+
+TEST(Consequences, TheFirstOptionOfAnAddressRestartsNoCurrentProxy) {
+  model::Request request;
+  request.mutable_proxies()->set_count(1);
+  request.mutable_proxies()->mutable_access()->mutable_address()->set_request_timeout_s(5);
+  EXPECT_THAT(told(cluster_of(3, 1), request), testing::Not(HasSubstr("1 node restarts")));
 }
 
 TEST(Consequences, ARestartCountsNodesOfElasticsearchAndSaysWhatEachWaitsFor) {

@@ -524,7 +524,8 @@ std::vector<std::string> consequences(const JudgedChange& change) {
     Sentences sentences = of_active(*kind, change);
     const auto more = std::back_inserter(sentences);
     std::ranges::move(memory_warnings(request.has_create() ? nullptr : &cluster, request), more);
-    if (!request.has_create()) std::ranges::move(loss_warnings(cluster, request, change.seen), more);
+    if (!request.has_create() && !state::restarts_companions(cluster, request))
+      std::ranges::move(loss_warnings(cluster, request, change.seen), more);
     return sentences;
   }
   if (model::is_about_following(request)) return of_following(cluster, request);

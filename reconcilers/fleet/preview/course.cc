@@ -97,7 +97,13 @@ Result<void> imagine_request(state::Cluster& cluster, model::Request request) {
   for (state::Node& node : *cluster.mutable_nodes()) {
     const bool was_as_wanted = state::runs_as_wanted(cluster, node);
     node.clear_restart_seq();
-    if (was_as_wanted) *node.mutable_task()->mutable_inputs() = state::wanted_inputs(cluster, node);
+    if (!was_as_wanted) continue;
+    // A proxy is started with all that its version can do, whether that is wanted yet or not.
+    const model::LaunchInputs had = node.task().inputs();
+    const bool is_new = !node.task().has_inputs();
+    model::LaunchInputs& inputs = *node.mutable_task()->mutable_inputs() = state::wanted_inputs(cluster, node);
+    if (is_new || had.can_limit()) inputs.set_can_limit(true);
+    if (is_new || had.serves_gateways()) inputs.set_serves_gateways(true);
   }
   ESAAS_CHECK(definition::imagine_success(cluster, request));
   if (!request.has_release() || request.release().detach()) return {};

@@ -254,7 +254,8 @@ std::optional<DataMoved> data_moved(const state::Cluster& cluster, const model::
   if (request.has_set_companion() || state::companion_of(cluster, request) != nullptr) return std::nullopt;
   const bool is_about_nodes =
       model::active_kind_of(request).has_value() && !request.has_create() && !request.has_label();
-  const bool is_of_companions = request.has_proxies() || request.has_install_kibana() || request.has_remove_kibana();
+  const bool is_of_companions = state::restarts_companions(cluster, request) || request.has_proxies() ||
+                                request.has_install_kibana() || request.has_remove_kibana();
   if (!moves_what_nodes_keep(request)) {
     return is_about_nodes && !is_of_companions ? std::optional(nothing(kOwnVolumes)) : std::nullopt;
   }

@@ -74,8 +74,7 @@ Interruption of_restarts(const state::Cluster& cluster, const Course& course, co
   if (wanted_nodes(cluster, state::is_proxy) == 1 && has_one_that(course.restarted, state::is_proxy)) {
     if (cluster.addresses().items().empty())
       return {Outage::kFull, "the cluster is unavailable while its only proxy restarts."};
-    return {Outage::kFull, "the only proxy's own address is unavailable meanwhile, but not its URL at the gateways.",
-            false};
+    return {Outage::kFull, "the only proxy's own address is unavailable meanwhile.", false};
   }
   if (has_one_that(course.restarted, state::holds_data)) return of_data_restarts(cluster, course, seen);
   return {Outage::kNone, "the cluster stays available."};

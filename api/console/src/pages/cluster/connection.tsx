@@ -49,7 +49,7 @@ function Authority({ cluster, also = "" }: ClusterProps & { also?: string }) {
   const authority = data.next_authority_step ?? "add";
   return (
     <div class="row">
-      <Download pem={data.ca_certificate + (data.ca_certificate.includes(also) ? "" : also)} file={file} />
+      <Download pem={(data.ca_certificate.includes(also) ? "" : also) + data.ca_certificate} file={file} />
       <ConfirmButton
         key={authority}
         {...authoritySteps()[authority]}
