@@ -12,6 +12,7 @@
 #include "core/state/following.h"
 #include "core/state/kept.h"
 #include "core/state/node_facts.h"
+#include "core/state/timers.h"
 #include "reconcilers/clusters/policies/policy_lifecycle.h"
 #include "reconcilers/mesos/protocol/resources.h"
 #include "reconcilers/mesos/scheduler/quota_work.h"
@@ -381,7 +382,10 @@ bool Simulation::settled() const {
   if (!ledger_.state().operations.empty() || workload_.unanswered() > 0 || process_->controller() == nullptr)
     return false;
   if (!std::ranges::all_of(features_, [](const auto& feature) { return feature->is_settled(); })) return false;
-  return std::ranges::all_of(ledger_.state().clusters, [](const auto& entry) { return lack_of(entry.second).empty(); });
+  // The recovery guard of an index that was just opened ends by itself, and only then can its shards be read.
+  return std::ranges::all_of(ledger_.state().clusters, [](const auto& entry) {
+    return lack_of(entry.second).empty() && !state::timer_since(entry.second, event::Timer::NEWEST_COPY);
+  });
 }
 
 /// Longer than anything waits by itself: every back-off, hold and period is over, and still nothing has come of it.
