@@ -68,6 +68,7 @@ std::optional<Time> Reconciliation::next_wake() const {
     case Phase::kIdle: return period_ends_;
   }
   ESAAS_ASSERT(false, "every phase knows its wake");
+  std::unreachable();
 }
 
 std::vector<Call> Reconciliation::ask(Kind kind, const std::vector<Subject>& subjects, std::size_t batch_size) {

@@ -46,6 +46,7 @@ std::string_view name_of(MasterProblem problem) {
     case MasterProblem::kRolesRefused: return "roles_refused";
   }
   ESAAS_ASSERT(false, "every MasterProblem has a name");
+  std::unreachable();
 }
 
 std::string_view name_of(StopReason reason) {
@@ -56,6 +57,7 @@ std::string_view name_of(StopReason reason) {
     case StopReason::kSubscriptionRefused: return "subscription_refused";
   }
   ESAAS_ASSERT(false, "every StopReason has a name");
+  std::unreachable();
 }
 
 SchedulerSession::SchedulerSession(SessionConfig config)

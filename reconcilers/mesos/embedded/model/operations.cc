@@ -229,6 +229,7 @@ Result<Conversion> dispatch(const wire::Offer::Operation& operation, const Opera
     default: break;
   }
   ESAAS_ASSERT(false, "convert() is called for the five conversions only");
+  std::unreachable();
 }
 
 }  // namespace
