@@ -51,7 +51,12 @@ TEST(Consequences, TheFirstOptionOfAnAddressRestartsNoCurrentProxy) {
   model::Request request;
   request.mutable_proxies()->set_count(1);
   request.mutable_proxies()->mutable_access()->mutable_address()->set_request_timeout_s(5);
-  EXPECT_THAT(told(cluster_of(3, 1), request), testing::Not(HasSubstr("1 node restarts")));
+  state::Cluster cluster = cluster_of(3, 1);
+  model::Resources& resources = *cluster.mutable_spec()->mutable_node_groups(1)->mutable_resources();
+  resources.set_cpus_milli(200);
+  resources.set_mem_mib(256);
+  resources.set_disk_mib(256);
+  EXPECT_THAT(told(cluster, request), testing::Not(HasSubstr("1 node restarts")));
 }
 
 TEST(Consequences, ARestartCountsNodesOfElasticsearchAndSaysWhatEachWaitsFor) {

@@ -100,7 +100,7 @@ Result<void> imagine_request(state::Cluster& cluster, model::Request request) {
     if (!was_as_wanted) continue;
     // A proxy is started with all that its version can do, whether that is wanted yet or not.
     const model::LaunchInputs had = node.task().inputs();
-    const bool is_new = !node.task().has_inputs();
+    const bool is_new = node.task().task_id().empty();
     model::LaunchInputs& inputs = *node.mutable_task()->mutable_inputs() = state::wanted_inputs(cluster, node);
     if (is_new || had.can_limit()) inputs.set_can_limit(true);
     if (is_new || had.serves_gateways()) inputs.set_serves_gateways(true);

@@ -1,5 +1,7 @@
 #include "reconcilers/mesos/embedded/model/operations.h"
 
+#include <utility>
+
 #include "core/base/assert.h"
 
 namespace esaas::embedded {
