@@ -78,6 +78,15 @@ TEST_F(LongWork, IsLoggedEveryFewMinutesAndNeverStuckWhileItAdvances) {
   EXPECT_LT(logged, 350) << "in ten hours";
 }
 
+TEST_F(LongWork, NamesAMoveThatHangsWithoutARecovery) {
+  seen.shards = {{"logs", 0, true, ShardState::kRelocating, "data-0", "data-1"}};
+  seen.recoveries.clear();
+  seen.health.set_relocating_shards(1);
+  measure_after({});
+  measure_after(minutes{2});
+  EXPECT_THAT(lines(), ElementsAre(testing::ContainsRegex("shard 0 of logs to data-1 does not end.*close and open")));
+}
+
 TEST_F(LongWork, StallsOnceAndNamesTheRecovery) {
   measure_after({});
   EXPECT_FALSE(measure_after(minutes{1}));

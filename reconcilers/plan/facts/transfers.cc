@@ -82,10 +82,19 @@ std::optional<ShardMove> next_move(const state::Cluster& cluster, const Observat
 }
 
 std::string why_shards_stall(const state::Cluster& cluster, const Observation& seen) {
-  if (seen.recoveries.empty()) return seen.move_refusal;
-  const Recovery& first = *std::ranges::min_element(seen.recoveries, {}, &Recovery::shard);
-  std::string why = fmt::format("The recovery of shard {} of {} on {} stays in stage {}.", first.shard.shard,
-                                first.shard.index, first.node, first.stage);
+  std::string why;
+  if (!seen.recoveries.empty()) {
+    const Recovery& first = *std::ranges::min_element(seen.recoveries, {}, &Recovery::shard);
+    why = fmt::format("The recovery of shard {} of {} on {} stays in stage {}.", first.shard.shard, first.shard.index,
+                      first.node, first.stage);
+  } else if (const auto moving = std::ranges::find(seen.shards, ShardState::kRelocating, &ShardCopy::state);
+             moving != seen.shards.end() && seen.move_refusal.empty()) {
+    // 2.x may list no recovery for a move that hangs.
+    why = fmt::format("The move of shard {} of {} to {} does not end.", moving->shard, moving->index,
+                      moving->relocating_to);
+  } else {
+    return seen.move_refusal;
+  }
   // After a full disk, a primary of 2.x can stay started with a closed translog. No copy of it is ever finished.
   if (can::kPromoteStaleCopies.contains(cluster.spec().version()))
     why += " If a move does not advance after a disk was full, close and open its index.";
