@@ -1,8 +1,8 @@
 """address.py ESAAS [SECONDS [ROUNDS]]: gets, searches and bulks, straight to a node and through the address, plain and with TLS.
 
 The cluster is one node of Elasticsearch 8.19.0 behind one proxy and one gateway, with security or without. Four clients keep their
-connections. The two ways alternate, after a round that is not counted. Goals with TLS: the node spends at most 1.1 times the CPU of a
-direct request, and bulks reach 0.9 of the direct rate.
+connections. The two ways take turns in going first, after a round that is not counted. `paced` is the get at one rate for both.
+Goals with TLS: the node spends at most 1.1 times the CPU of a direct request, and bulks reach 0.9 of the direct rate.
 """
 
 import base64
@@ -22,7 +22,7 @@ from cluster_story import PASSWORD, USER, ClusterStory
 from gateway import Gateway
 from installation import Installation
 
-VERSION, CLIENTS, DOCUMENTS = "8.19.0", 4, 1000
+VERSION, CLIENTS, DOCUMENTS, PACE = "8.19.0", 4, 1000, 800
 HEADERS = {"Content-Type": "application/json", "Authorization": "Basic " + base64.b64encode(f"{USER}:{PASSWORD}".encode()).decode()}
 Request = tuple[str, str, bytes | None]
 
@@ -35,7 +35,8 @@ def bulk(index: str, has_ids: bool) -> Request:
 
 
 REQUESTS: dict[str, Request] = {"get": ("GET", "/books/_doc/7", None), "bulk": bulk("log", False),
-                                "search": ("POST", "/books/_search", b'{"query": {"match": {"text": "w1 w2 w3"}}}')}
+                                "search": ("POST", "/books/_search", b'{"query": {"match": {"text": "w1 w2 w3"}}}'),
+                                "paced": ("GET", "/books/_doc/8", None)}
 
 
 def send(address: str, tls: ssl.SSLContext | None, request: Request, seconds: float) -> int:
@@ -47,6 +48,8 @@ def send(address: str, tls: ssl.SSLContext | None, request: Request, seconds: fl
         body = answer.read()
         assert answer.status == 200 and b'"errors":true' not in body[:100], body[:300]
         count += 1
+        if request is REQUESTS["paced"]:
+            time.sleep(max(0.0, until - seconds + count * CLIENTS / PACE - time.monotonic()))
     return count
 
 
@@ -74,14 +77,14 @@ def compare(esaas: Installation, gateway: Gateway, is_secured: bool, seconds: fl
     send(ways[0], tls, bulk("books", True), 0)
     node = esaas.processes()
     for name, request in REQUESTS.items():
-        runs = [[measure(node, way, tls, request, seconds) for way in ways] for _ in range(rounds + 1)][1:]
-        (rate, cpu), (rate_through, cpu_through) = ([statistics.median(run[way][at] for run in runs) for at in (0, 1)] for way in (0, 1))
+        runs = [{way: measure(node, way, tls, request, seconds) for way in (ways[::-1] if turn % 2 else ways)} for turn in range(rounds + 1)][1:]
+        (rate, cpu), (rate_through, cpu_through) = ([statistics.median(run[way][at] for run in runs) for at in (0, 1)] for way in ways)
         print(f"{story.name:5} {name:6}  a second: {rate:7.1f} direct, {rate_through:7.1f} through ({rate_through / rate:.2f});"
               f"  node's ms for each: {cpu:7.3f}, {cpu_through:7.3f} ({cpu_through / cpu:.2f})", flush=True)
     story.delete()
 
 
-def main(binary: str, seconds: int = 8, rounds: int = 5) -> None:
+def main(binary: str, seconds: int = 8, rounds: int = 6) -> None:
     esaas = Installation(binary, "127.0.182.11", agents=1, version=VERSION, embedded_settings="mem_mib = 8192\ndisk_mib = 16384\n",
                          profile="production")
     gateway = Gateway(esaas, "127.0.182.2")
