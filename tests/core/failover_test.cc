@@ -1,27 +1,19 @@
 // When a standby takes over by itself. No node of its source serves, and the test answers for the copier.
 #include <gmock/gmock.h>
 
-#include "core/gate/gate.h"
-#include "reconcilers/clusters/following/following.h"
 #include "reconcilers/loop/holds.h"
-#include "tests/core/requests.h"
-#include "tests/core/story.h"
+#include "tests/core/following_fixture.h"
 
 namespace esaas::reconcile {
 namespace {
 
 using ::testing::HasSubstr;
 
-class FailoverLagTest : public testing::Test {
+class FailoverLagTest : public FollowingTest {
  protected:
   FailoverLagTest() {
-    story_.given_search();
-    model::CreateCluster next = test::create_search();
-    next.set_name("next");
-    story_.accept(test::submit(next));
-    story_.finish_active("next");
-    seen_.health.set_status(model::HEALTH_STATUS_GREEN);
-    seen_.persistent_settings.emplace();
+    turn_takes_ = std::chrono::milliseconds{1};
+    asks_gate_ = true;
     note_source_health(model::HEALTH_STATUS_GREEN);
   }
 
@@ -32,41 +24,7 @@ class FailoverLagTest : public testing::Test {
     story_.fold(event);
   }
 
-  void ask(const std::string& request) {
-    command::SubmitOperation operation = test::submit_json(request);
-    operation.cluster = "next";
-    story_.accept(operation);
-  }
-
-  /// Reconciles the standby until nothing more is appended.
-  Plan settle() {
-    for (int turn = 0; turn < 20; ++turn) {
-      seen_.observed_at = story_.now += std::chrono::milliseconds{1};
-      const OfferSet none{std::vector<Offer>{}};
-      const state::Cluster& cluster = story_.cluster("next");
-      const Input input{.cluster = cluster,
-                        .side_operations = state::side_operations_of(story_.state, cluster),
-                        .fleet = &story_.state,
-                        .observation = &seen_,
-                        .offers = none,
-                        .settings = settings_,
-                        .now = story_.now,
-                        .copy = &report_};
-      Draft draft(input);
-      reconcile_following(View(input), draft);
-      Plan plan = draft.take();
-      if (plan.actions.empty()) return plan;
-      for (Action& action : plan.actions) {
-        for (event::Event& event : action.events) {
-          if (event.cluster().empty()) event.set_cluster("next");
-          EXPECT_TRUE(gate::check(story_.state, event.cluster(), event).has_value()) << event.ShortDebugString();
-          story_.fold(event);
-        }
-      }
-    }
-    ADD_FAILURE() << "the standby does not come to rest";
-    return {};
-  }
+  void ask(const std::string& request) { story_.accept(on("next", request)); }
 
   /// `members` are further ones of the request, each after a comma.
   void stand_by(const std::string& members = R"(,"failover":true)") {
@@ -100,11 +58,6 @@ class FailoverLagTest : public testing::Test {
     const auto hold = std::ranges::find(plan.holds, rule::kStandbyIsBehind, &Hold::rule);
     return hold == plan.holds.end() ? "" : hold->why;
   }
-
-  test::Story story_;
-  Settings settings_;
-  Observation seen_;
-  CopyReport report_;
 };
 
 TEST_F(FailoverLagTest, AStandbyWithinTheLimitTakesOverAfterAMoment) {

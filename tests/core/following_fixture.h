@@ -2,6 +2,7 @@
 // The clusters `search` and `next`, with commands and the reconciler of followers; the test answers for the copier.
 
 #include "core/commands/operation_queue.h"
+#include "core/gate/gate.h"
 #include "reconcilers/clusters/following/following.h"
 #include "tests/core/requests.h"
 #include "tests/core/story.h"
@@ -33,19 +34,20 @@ class FollowingTest : public testing::Test {
 
   /// Reconciles until nothing more is appended.
   Plan settle(const std::string& name = "next") {
-    for (;;) {
-      seen_.observed_at = story_.now += std::chrono::seconds{1};
+    for (int turn = 0; turn < 50; ++turn) {
+      seen_.observed_at = story_.now += turn_takes_;
       const OfferSet none{std::vector<Offer>{}};
       const state::Cluster& cluster = story_.cluster(name);
-      const Input input{.cluster = cluster,
-                        .operation = story_.state.find_operation(cluster.active_operation()),
-                        .side_operations = state::side_operations_of(story_.state, cluster),
-                        .fleet = &story_.state,
-                        .observation = &seen_,
-                        .offers = none,
-                        .settings = settings_,
-                        .now = story_.now,
-                        .copy = &report_};
+      Input input{.cluster = cluster,
+                  .operation = story_.state.find_operation(cluster.active_operation()),
+                  .side_operations = state::side_operations_of(story_.state, cluster),
+                  .fleet = &story_.state,
+                  .observation = &seen_,
+                  .offers = none,
+                  .settings = settings_,
+                  .now = story_.now,
+                  .copy = &report_};
+      input.fleet_proxies = &proxies_;
       Draft draft(input);
       reconcile_following(View(input), draft);
       Plan plan = draft.take();
@@ -54,10 +56,15 @@ class FollowingTest : public testing::Test {
         for (event::Event& event : action.events) {
           if (event.cluster().empty()) event.set_cluster(name);
           if (event.has_operation_finished()) ended_ = event.operation_finished();
+          if (asks_gate_) {
+            EXPECT_TRUE(gate::check(story_.state, event.cluster(), event).has_value()) << event.ShortDebugString();
+          }
           story_.fold(event);
         }
       }
     }
+    ADD_FAILURE() << name << " does not come to rest";
+    return {};
   }
 
   /// The stage after the copier's answer.
@@ -121,6 +128,9 @@ class FollowingTest : public testing::Test {
   Settings settings_;
   Observation seen_;
   CopyReport report_;
+  FleetProxies proxies_;
+  Duration turn_takes_ = std::chrono::seconds{1};
+  bool asks_gate_ = false;
   event::OperationFinished ended_;
 };
 

@@ -42,7 +42,6 @@ using command::kCopyIsStalled;
 constexpr std::string_view kBlocks = "Blocks the switch: ";
 constexpr Duration kRetryPause = std::chrono::seconds{5};
 constexpr Duration kProxiesMoveWithin = std::chrono::minutes{1};
-constexpr Duration kBulksEndWithin = std::chrono::seconds{10};
 /// The proxies close their last connections meanwhile.
 constexpr Duration kClientsAreToldAfter = std::chrono::seconds{10};
 constexpr std::size_t kFindingsMax = 20;
@@ -431,9 +430,14 @@ class Follower {
     operation_->fail("The last pass failed, so the address stays: " + why);
   }
 
+  /// 0: there is none.
+  [[nodiscard]] std::chrono::seconds block_limit() const {
+    return std::chrono::seconds{std::max(request().copy().max_block_s(), request().switch_over().max_block_s())};
+  }
+
   /// Gives the switch up if writes have been blocked for as long as its request allows.
   bool exceeds_block_limit() {
-    const std::chrono::seconds limit{std::max(request().copy().max_block_s(), request().switch_over().max_block_s())};
+    const std::chrono::seconds limit = block_limit();
     if (limit.count() == 0) return false;
     if (const Time end = from_us(next_.since_at_us()) + limit; view_.now() < end) {
       draft_.check_at(end);
@@ -448,6 +452,12 @@ class Follower {
   }
 
   void wait_for_bulks() {
+    if (block_limit().count() == 0 && view_.now() >= from_us(next_.since_at_us()) + kBulksAreWaitedFor) {
+      enter(model::COPY_STAGE_UNBLOCKING, "A proxy still passes bulk requests.");
+      return operation_->fail(
+          "A proxy still passes bulk requests after a minute, so the switch is given up and the copy keeps following. "
+          "Try again, or wait longer with --max-block.");
+    }
     if (view_.now() >= from_us(next_.since_at_us()) + kBulksEndWithin)
       hold(rule::kWaitsForProxies, "The write block waits for bulk requests that are under way through the proxies.");
     draft_.check_soon();

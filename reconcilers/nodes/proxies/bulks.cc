@@ -1,7 +1,6 @@
 #include "reconcilers/nodes/proxies/bulks.h"
 
 #include <algorithm>
-#include <chrono>
 
 #include "core/state/following.h"
 #include "core/state/proxies.h"
@@ -9,15 +8,17 @@
 namespace esaas::reconcile {
 namespace {
 
-constexpr Duration kProxiesAreToldWithin = std::chrono::seconds{30};
+/// Every list of servers that was made since the stage began has the order.
+bool has_taken_the_order(const View& view, const state::Cluster& front, const state::Node& proxy) {
+  return front.defers_bulks() &&
+         proxy.servers_applied_seq() >= std::min(front.servers_seq(), view.cluster().following().seq());
+}
 
 /// The answer that confirms the servers also counts the requests, so no count is from before it.
 bool passes_bulks(const View& view, const state::Cluster& front, const state::Node& node) {
   const model::NodeGroup* group = state::find_group(front.spec(), node.group());
   if (group == nullptr || !state::is_proxy(*group) || !state::takes_requests(node)) return false;
-  if (!front.defers_bulks() || node.servers_applied_seq() < front.servers_seq()) {
-    if (view.now() < from_us(view.cluster().following().since_at_us()) + kProxiesAreToldWithin) return true;
-  }
+  if (!has_taken_the_order(view, front, node)) return true;
   const FleetProxies* fleet = view.input().fleet_proxies;
   if (fleet == nullptr || !fleet->contains(front.name())) return false;
   const ProxyObservations& proxies = fleet->at(front.name());

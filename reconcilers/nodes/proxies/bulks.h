@@ -6,6 +6,11 @@
 
 namespace esaas::reconcile {
 
+/// A longer wait for bulk requests is shown as a hold.
+inline constexpr Duration kBulksEndWithin = std::chrono::seconds{10};
+/// All other bulk requests are deferred while a switch waits for one.
+inline constexpr Duration kBulksAreWaitedFor = std::chrono::minutes{1};
+
 /// The cluster's proxies lead to nodes that a switch blocks.
 bool shall_defer_bulks(const View& view);
 
