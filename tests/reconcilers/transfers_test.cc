@@ -124,7 +124,8 @@ TEST_F(LongWork, ThatKeepsStartingOverIsStalled) {
     measure_after(minutes{1}, kOneGib);
   }
   measure_after(minutes{1}, kOneGib);
-  EXPECT_THAT(lines(), ElementsAre(testing::AllOf(HasSubstr("no progress"), HasSubstr("started over"))));
+  EXPECT_THAT(lines(), ElementsAre(testing::AllOf(HasSubstr("no progress"), HasSubstr("started over"),
+                                                  HasSubstr("close and open"))));
   EXPECT_FALSE(state::is_advancing(scene.cluster, minutes{10}, seen.observed_at));
   seen.shards[1].state = ShardState::kStarted;
   seen.recoveries.clear();

@@ -28,6 +28,7 @@ struct Measurement {
   std::uint64_t work = 0;
   std::uint32_t pending_checksum = 0;
   std::string why_stalled = {};
+  std::string why_looping = kStartedOver;
   Duration stalls_after = kStallsAfter;
 };
 
@@ -81,6 +82,12 @@ std::optional<ShardMove> next_move(const state::Cluster& cluster, const Observat
   return std::nullopt;
 }
 
+/// After a full disk, a primary of 2.x can stay started with a closed translog. No copy of it is ever finished.
+std::string advice_on_stalls(const state::Cluster& cluster) {
+  if (!can::kPromoteStaleCopies.contains(cluster.spec().version())) return "";
+  return " If a move does not advance after a disk was full, close and open its index.";
+}
+
 std::string why_shards_stall(const state::Cluster& cluster, const Observation& seen) {
   std::string why;
   if (!seen.recoveries.empty()) {
@@ -95,14 +102,12 @@ std::string why_shards_stall(const state::Cluster& cluster, const Observation& s
   } else {
     return seen.move_refusal;
   }
-  // After a full disk, a primary of 2.x can stay started with a closed translog. No copy of it is ever finished.
-  if (can::kPromoteStaleCopies.contains(cluster.spec().version()))
-    why += " If a move does not advance after a disk was full, close and open its index.";
-  return why;
+  return why + advice_on_stalls(cluster);
 }
 
 Measurement measure_shards(const state::Cluster& cluster, const Observation& seen) {
-  Measurement sum{.why_stalled = why_shards_stall(cluster, seen)};
+  Measurement sum{.why_stalled = why_shards_stall(cluster, seen),
+                  .why_looping = kStartedOver + advice_on_stalls(cluster)};
   if (seen.recoveries.empty() && !seen.move_refusal.empty()) sum.stalls_after = kRefusedMoveStallsAfter;
   std::set<std::pair<ShardKey, std::string_view>> sized;
   auto sizes = seen.shard_bytes;
@@ -195,7 +200,10 @@ bool advance(model::Transfer& transfer, const Measurement& now, Time at) {
   transfer.set_pending_checksum(now.pending_checksum);
   transfer.set_advanced_at_us(to_us(at));
   transfer.set_stalled(transfer.restarts() >= kStallsAfterRestarts);
-  if (transfer.stalled()) transfer.clear_bytes_per_s();
+  if (transfer.stalled()) {
+    transfer.clear_bytes_per_s();
+    transfer.set_why(now.why_looping);
+  }
   return true;
 }
 
