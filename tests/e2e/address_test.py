@@ -7,6 +7,7 @@ cluster.
 """
 
 import base64
+import contextlib
 import http.client
 import json
 import os
@@ -130,7 +131,7 @@ class Address(ClusterStory):
     def certificates(self):
         refused = self.do("proxy set", "--name", "www.bank.test", check=False)
         assert "authority_domains" in refused.stderr, refused
-        self.do("proxy set", "--tls", "on", "--name", "www.shop.test", "--name", "find.shop.test", "--transport", "on")
+        self.do("proxy set", "--tls", "on", "--name", "www.shop.test", "--name", "find.shop.test")
         assert self.esaas.run("cluster", "show", self.name, "--ca").stdout == self.company
         self.wait_status(200, authority=self.company)
         self.wait_status(200, name="find.shop.test", authority=self.company)
@@ -145,16 +146,25 @@ class Address(ClusterStory):
         (self.esaas.root / "www.pem").write_text("half a file")
         self.esaas.wait("it is reported", lambda: "www.pem" in self.esaas.run("doctor", check=False).stdout)
         assert serial() == before
+        self.esaas.kill()
+        self.esaas.start()
+        self.do("proxy set", "--transport", "on")
+        self.esaas.wait("the table follows without the file", self.serves_transport)
+        assert serial() == before
         self.supply()
         self.esaas.wait("the new certificate is served", lambda: serial() != before)
         assert kept.sock is not None and kept.ask()[0] == 200, "the connection from before the renewal"
         self.report("three sources of certificates, and a renewal")
 
-    def transport(self):
+    def serves_transport(self):
         port = int(self.gateway.connection(self.name)["transport"].rpartition(":")[2])
-        with socket.create_connection((GATEWAY, port), 30) as link:
+        with contextlib.suppress(ConnectionRefusedError), socket.create_connection((GATEWAY, port), 30) as link:
             link.sendall(b"GET / HTTP/1.1\r\n\r\n")
-            assert b"not a HTTP port" in link.recv(100)
+            return b"not a HTTP port" in link.recv(100)
+        return False
+
+    def transport(self):
+        assert self.serves_transport()
         self.do("proxy set", "--tls", "off", "--no-names", "--transport", "off")
         self.wait_status(200)
 

@@ -4,6 +4,8 @@
 #include <signal.h>
 #include <sys/file.h>
 #include <unistd.h>
+#include <boost/json/parse.hpp>
+#include <boost/json/serialize.hpp>
 
 #include <algorithm>
 #include <chrono>
@@ -27,6 +29,7 @@ namespace json = boost::json;
 constexpr std::chrono::seconds kGatewayPoll{1};
 /// Each reload leaves a process behind for a minute, so a large table is loaded less often.
 constexpr int kRestAfterReload = 5;
+constexpr char kKeptCertificates[] = "certificates.json";
 
 struct GatewayCommand {
   GatewayOptions options;
@@ -57,8 +60,9 @@ class Gateway {
   }
 
   Result<void> follow() {
-    ESAAS_TRY(const json::object head, session_.get(with_query("/v1/gateway", {{"serving", version_}})));
+    ESAAS_TRY(json::object head, session_.get(with_query("/v1/gateway", {{"serving", version_}})));
     if (text_at(head, {"version"}) == version_) return {};
+    ESAAS_TRY(head["certificates"], keep_certificates(array_at(head, {"certificates"})));
     ESAAS_TRY(json::array routes, session_.list("/v1/gateway/addresses", 0));
     const Result<void> has_all_ports = drop_taken_ports(routes);
     auto files = gateway_files(head, routes, command_.options);
@@ -73,6 +77,20 @@ class Gateway {
     }
     if (has_all_ports) version_ = text_at(head, {"version"});
     return has_all_ports;
+  }
+
+  /// A controller that cannot read its certificate files sends none. The addresses must still follow their proxies.
+  static Result<json::array> keep_certificates(const json::array& sent) {
+    const std::string kept = store::read_whole(kKeptCertificates).value_or("");
+    if (!sent.empty()) {
+      if (const std::string text = json::serialize(sent); text != kept)
+        ESAAS_CHECK(store::write_privately(kKeptCertificates, text));
+      return sent;
+    }
+    boost::system::error_code error;
+    const json::value former = json::parse(kept, error);
+    if (!error && former.is_array()) return former.get_array();
+    return fail(ErrorCode::kUnavailable, "the controller has no certificate for the gateways; `esaas doctor` says why");
   }
 
   /// One port that another program has must not keep HAProxy from starting. The error names one.

@@ -129,7 +129,7 @@
     parameters: [serving]
     responses:
       '200':
-        description: The version and the certificates; the first is for clients that name no host
+        description: The version and the certificates; the first is for clients that name no host. With none, a gateway keeps those that it has
         content:
           application/json:
             schema:

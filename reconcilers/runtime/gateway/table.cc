@@ -64,10 +64,6 @@ Result<std::shared_ptr<const Table::Edition>> Table::read(const loop::Front& fro
   // The gateways keep what they have, which is better than a table without these addresses.
   ESAAS_CHECK(read);
   edition.certificates = certificates_.serving(edition.routes.tls_names, now);
-  if (edition.certificates.empty()) {
-    const std::vector<std::string>& problems = certificates_.problems();
-    return fail(ErrorCode::kUnavailable, problems.empty() ? "there is no certificate for the gateways" : problems[0]);
-  }
   edition.version = version_of(edition);
   edition_ = std::make_shared<const Edition>(std::move(edition));
   authorities_ = std::move(authorities);
