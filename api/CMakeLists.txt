@@ -25,6 +25,20 @@ add_custom_command(OUTPUT ${message_ids} BYPRODUCTS ${chinese}
   DEPENDS messages/collect.py ${message_files} VERBATIM)
 target_sources(esaas_description PRIVATE ${message_ids})
 
+# The definitions of companions that come with the program.
+file(GLOB kinds CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR}/config/kinds config/kinds/*)
+foreach(name ${kinds})
+  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS config/kinds/${name})
+  file(READ config/kinds/${name} text)
+  string(APPEND shipped "  if (name == \"${name}\") return R\"kind(${text})kind\";\n")
+endforeach()
+file(CONFIGURE OUTPUT shipped.cc @ONLY CONTENT [[#include "api/config/shipped.h"
+std::string_view esaas::api::config::shipped_text(std::string_view name) {
+@shipped@  return {};
+}
+]])
+target_sources(esaas_description PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/shipped.cc)
+
 # The web console, from npm's packages.
 file(GLOB_RECURSE console_files CONFIGURE_DEPENDS console/src/*)
 set(console ${CMAKE_CURRENT_BINARY_DIR}/console)

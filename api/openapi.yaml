@@ -77,6 +77,12 @@ components:
     installation: {name: installation, in: query, description: 'Only reservations of this other installation', schema: {type: string}}
     ledger_status: {name: status, in: query, schema: {type: string, enum: [any, balanced, under_way, agent_away, kept, missing, volume_missing, differs, without_owner, foreign, hidden], default: any}}
     phase: {name: phase, in: query, schema: {type: string, enum: [any, running, suspended, deleted, deleting], default: any}}
+    kafka: {name: kafka, in: query, description: 'A Kafka cluster of the configuration', schema: {type: string}}
+    topics: {name: topics, in: query, description: 'With commas between them', schema: {type: string}}
+    indexer_name: {name: name, in: query, description: 'Of the indexer, its alias, template, pipeline and rule', schema: {type: string}}
+    delete_after_s: {name: delete_after_s, in: query, description: 'How long indices are kept; default: for ever', schema: {type: integer, minimum: 0}}
+    line_format: {name: line_format, in: query, description: 'For a ready pipeline: nginx, java, syslog or json', schema: {type: string}}
+    charset: {name: charset, in: query, description: 'Of the messages; default: UTF-8', schema: {type: string}}
     repository: {name: repository, in: query, description: 'Only this repository', schema: {type: string}}
     snapshot: {name: snapshot, in: query, description: 'Begin with the current state of all clusters', schema: {type: boolean, default: false}}
     status: {name: status, in: query, schema: {type: string, enum: [any, open, queued, running, succeeded, failed, cancelled], default: any}}
@@ -544,6 +550,7 @@ components:
         location: {type: string, description: "An absolute path on the agents, below repository_root/TENANT. Without it: repository_root/TENANT/CLUSTER/REPOSITORY, which no other cluster writes to. In a bucket: BUCKET or BUCKET/PATH"}
         type: {type: string, enum: [fs, s3, gcs, azure], default: fs}
         client: {type: string, description: "Of a bucket: whose credentials in the keystore are used; default: default"}
+        settings: {type: array, description: 'Of a bucket, such as endpoint or storage_class; never its keys', items: {type: object, required: [key, value], properties: {key: {type: string}, value: {type: string}}}}
         read_only: {type: boolean, default: false, description: "Only restore from it. A location that another cluster writes to is registered read-only in any case; the operation's detail names the writer"}
         reason: {type: string, maxLength: 500}
     take_snapshot:
@@ -573,6 +580,7 @@ components:
           delete_after_s: {type: integer, minimum: 3600}
           total_mib: {type: integer, minimum: 1, description: Of all primary shards; beyond it the oldest indices are deleted}
           repository: {type: string, description: Takes a snapshot of each index before it is deleted}
+          spare_s: {type: integer, minimum: 0, description: 'How long an index is spared that arrives or is written to after its time; default: delete_after_s, and at most a day'}
     set_lifecycle:
       type: object
       additionalProperties: false

@@ -1,7 +1,7 @@
 """indexer.py ESAAS [LINES [ROUNDS]]: the indexer beside rsyslog, on one backlog in Kafka and one node of OpenSearch 2.19.1.
 
 Each writes into a data stream of its own, in turns; a first round warms the engine up and does not count. The time runs from the
-first tenth of the lines to the last line, so that neither start counts. Goal: at least rsyslog's rate.
+first tenth of the lines to the last line, so that neither start counts. Goal: 1.5 times rsyslog's rate.
 """
 
 import contextlib

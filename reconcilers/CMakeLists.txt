@@ -6,6 +6,7 @@ esaas_proto_library(esaas_mesos_proto
          ${wire}/agent.proto ${embedded}/model/acls.proto ${embedded}/model/embedded.proto ${embedded}/runner/supervisor.proto)
 esaas_proto_library(esaas_runtime_proto
   PROTOS reconcilers/runtime/ha/topic/topic.proto reconcilers/runtime/monitor/history/sample.proto
+         reconcilers/runtime/kafka/account.proto reconcilers/runtime/indexer/otlp_logs.proto
   DEPS esaas_store_proto)
 
 esaas_library(esaas_reconcilers PRECOMPILED common
@@ -26,6 +27,6 @@ esaas_library(esaas_runtime PRECOMPILED edge
   SOURCES kubernetes/client/*.cc mesos/client/*.cc runtime/**.cc EXCEPT ${ha_rules}
   DEPS esaas_loop Boost::headers OpenSSL::SSL OpenSSL::Crypto PkgConfig::PROMETHEUS
   PRIVATE_DEPS ${ZOOKEEPER_MT} esaas_rocksdb re2 spdlog::spdlog PkgConfig::RDKAFKA PkgConfig::SODIUM PkgConfig::LIBZSTD crypt
-               yaml-cpp)
+               yaml-cpp ICU::uc)
 
 esaas_library(esaas_embedded PRECOMPILED edge SOURCES mesos/embedded/**.cc DEPS esaas_runtime)

@@ -183,6 +183,9 @@ int Session::print_object(const std::string& target, const std::vector<Column>& 
     return kSuccess;
   }
   leave_out_brief_holds(*object);
+  // A drill counts its documents at its end.
+  if (json_at(*object, {"drill"}).is_object() && cell(*object, "drill.finished_at") == "-")
+    object->at("drill").as_object().erase("documents");
   std::vector<Column> shown = columns;
   if (!terminal() && output != "wide")
     std::erase_if(shown, [](const Column& one) { return one.shown == Shown::kOnTerminal; });

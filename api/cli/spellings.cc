@@ -140,7 +140,7 @@ constexpr auto kJobs = std::to_array<Job>({
     {"cluster", "Look", "list show timeline logs search"},
     {"cluster", "Create and delete", "create import edit label suspend resume protect delete undelete"},
     {"cluster", "Nodes", "scale group restart upgrade configure plugin keystore move node-lost reinstate"},
-    {"cluster", "Data", "index content lifecycle policy snapshot repository follower"},
+    {"cluster", "Data", "index indexer content lifecycle policy snapshot repository follower"},
     {"cluster", "Access", "proxy rate-limit security user kibana companion"},
 });
 

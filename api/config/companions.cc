@@ -4,8 +4,10 @@
 
 #include <algorithm>
 
+#include "api/config/shipped.h"
 #include "api/config/sources.h"
 #include "core/commands/checks.h"
+#include "core/commands/companions.h"
 #include "core/commands/validate.h"
 #include "reconcilers/companions/built_in.h"
 #include "reconcilers/companions/launch.h"
@@ -92,11 +94,12 @@ void read_health(TableReader& reader, model::HealthCheck& health) {
 void read_needs(TableReader& reader, model::CompanionKind& kind) {
   using Access = model::CompanionAccess;
   reader.flag("kafka", kind.consumes_kafka);
-  const std::string access = read_choice(reader, "access", {"monitor", "none", "read", "write"});
-  kind.access = access == "none"    ? Access::kNone
-                : access == "read"  ? Access::kRead
-                : access == "write" ? Access::kWrite
-                                    : Access::kMonitor;
+  const std::string access = read_choice(reader, "access", {"monitor", "none", "read", "write", "read_write"});
+  kind.access = access == "none"         ? Access::kNone
+                : access == "read"       ? Access::kRead
+                : access == "write"      ? Access::kWrite
+                : access == "read_write" ? Access::kReadWrite
+                                         : Access::kMonitor;
   reader.text("index_parameter", kind.index_parameter);
   if (!kind.index_parameter.empty() &&
       std::ranges::count(kind.parameters, kind.index_parameter, &model::CompanionParameter::name) == 0) {
@@ -113,6 +116,33 @@ void read_needs(TableReader& reader, model::CompanionKind& kind) {
   number("mem_mib", kind.mem_mib, command::kMemMibMin, command::kMemMibMax);
   number("disk_mib", kind.disk_mib, command::kDiskMibMin, command::kDiskMibMax);
   number("kill_grace_ms", kind.kill_grace_ms, 100, 600'000);
+  if (const auto most = reader.number("instances_max", 0, 1, command::kInstancesMax); most != 0)
+    kind.instances_max = static_cast<std::uint32_t>(most);
+}
+
+/// What a job needs. The parameters that it brings have fixed names, by which commands and reconcilers find them.
+void read_job_needs(TableReader& reader, model::CompanionKind& kind) {
+  const auto add = [&](const char* key, model::CompanionParameter parameter) {
+    if (std::ranges::count(kind.parameters, parameter.name, &model::CompanionParameter::name) != 0)
+      reader.mistake(key, "brings the parameter " + parameter.name + ", which is listed too");
+    kind.parameters.insert(kind.parameters.begin(), std::move(parameter));
+  };
+  reader.flag("artifact", kind.has_artifact);
+  if (kind.has_artifact) {
+    add("artifact", {model::kChecksumParameter, "The SHA-256 of that file, as sha256sum prints it.", "[0-9a-f]{64}"});
+    add("artifact", {model::kArtifactParameter, "The URL of the job's file.", R"((https?://|file:///)\S+)"});
+  }
+  reader.text("sibling", kind.sibling_kind);
+  // Two instances that need each other's addresses would restart each other for ever.
+  if (kind.sibling_kind == kind.name) reader.mistake("sibling", "must be another kind");
+  if (!kind.sibling_kind.empty())
+    add("sibling", {model::kSiblingParameter, "The name of the companion that it works for.", kLabelPattern});
+}
+
+void read_folder_root(TableReader& reader, model::CompanionKind& kind) {
+  reader.text("folder_root", kind.folder_root);
+  if (!kind.folder_root.empty() && !re2::RE2::FullMatch(kind.folder_root, R"(/[\w./@+-]+)"))
+    reader.mistake("folder_root", "must be an absolute path without spaces");
 }
 
 void read_own_kind(TableReader& reader, model::CompanionKind& kind, std::vector<Mistake>& mistakes) {
@@ -121,6 +151,7 @@ void read_own_kind(TableReader& reader, model::CompanionKind& kind, std::vector<
   if (kind.command.empty()) reader.mistake("command", "is missing: set the shell command that runs the program");
   kind.parameters = read_named<model::CompanionParameter>(reader.tables("parameters"), "companion.parameters.",
                                                           "[a-z][a-z0-9_]{0,39}", mistakes, read_parameter);
+  read_job_needs(reader, kind);
   const companion::Values values = companion::values_of(kind, {});
   const auto read_file = [&](TableReader& keys, const toml::table&, model::TemplateFile& file) {
     keys.text("template", file.text);
@@ -146,13 +177,36 @@ void check_built_in(TableReader& reader, const toml::table& table, const model::
   }
 }
 
+/// The kinds of a file in kinds/, with the program and the folder that `reader` names. The first has the file's name.
+std::vector<model::CompanionKind> read_shipped(std::string_view definition, const model::ProgramSource& source,
+                                               TableReader& reader, std::vector<Mistake>& mistakes) {
+  model::CompanionKind given;
+  read_folder_root(reader, given);
+  if (source.program.empty()) reader.mistake("program", "is missing: set the folder that has the distribution");
+  const toml::table file = toml::parse(definition).table();
+  bool lacks_folder = false;
+  const auto read_kind = [&](TableReader& keys, const toml::table&, model::CompanionKind& kind) {
+    read_own_kind(keys, kind, mistakes);
+    kind.source = source;
+    kind.command.insert(0, std::string(shipped_text("java.sh")) + file["common"].value_or(""));
+    bool needs_folder = false;
+    keys.flag("folder", needs_folder);
+    if (needs_folder) kind.folder_root = given.folder_root;
+    lacks_folder |= needs_folder && given.folder_root.empty();
+  };
+  auto kinds =
+      read_named<model::CompanionKind>(file["companion"].as_array(), "companion.", kLabelPattern, mistakes, read_kind);
+  if (lacks_folder) reader.mistake("folder_root", "is missing: set a folder for checkpoints that all agents share");
+  return kinds;
+}
+
 /// The agents of the embedded Mesos are this machine, where this program need not be installed.
 std::vector<model::CompanionKind> built_in_kinds_for(const MesosConfig& mesos) {
   std::vector<model::CompanionKind> kinds = companion::built_in_kinds();
   std::error_code unknown;
   const std::filesystem::path own = std::filesystem::read_symlink("/proc/self/exe", unknown);
   if (mesos.embedded && !unknown)
-    std::ranges::find(kinds, companion::kIndexerKind, &model::CompanionKind::name)->source.program = own.string();
+    std::ranges::find(kinds, model::kIndexerKind, &model::CompanionKind::name)->source.program = own.string();
   return kinds;
 }
 
@@ -165,7 +219,7 @@ void read_companions(TableReader& top, const std::filesystem::path& directory, C
                                       [&](TableReader& reader, const toml::table&, model::KafkaCluster& kafka) {
                                         read_kafka(reader, directory, kafka);
                                       });
-  const model::CompanionCatalogue built_in{.kinds = built_in_kinds_for(config.mesos)};
+  model::CompanionCatalogue built_in{.kinds = built_in_kinds_for(config.mesos)};
   const auto read_kind = [&](TableReader& reader, const toml::table& table, model::CompanionKind& kind) {
     if (kind.name == model::kHaproxyKind || kind.name == model::kKibanaKind) {
       reader.mistake("name", "is reserved: use [haproxy] or [[kibana]]");
@@ -174,7 +228,14 @@ void read_companions(TableReader& top, const std::filesystem::path& directory, C
     if (known != nullptr) kind = *known;
     read_program_source(reader, kind.source);
     if (known != nullptr) return check_built_in(reader, table, kind);
-    read_own_kind(reader, kind, mistakes);
+    const std::string_view shipped = shipped_text(kind.name + ".toml");
+    if (shipped.empty() || table.contains("command")) {
+      read_folder_root(reader, kind);
+      return read_own_kind(reader, kind, mistakes);
+    }
+    const std::vector<model::CompanionKind> kinds = read_shipped(shipped, kind.source, reader, mistakes);
+    kind = kinds.front();
+    built_in.kinds.insert(built_in.kinds.end(), kinds.begin() + 1, kinds.end());
   };
   model::CompanionCatalogue catalogue{.kafkas = config.kafkas};
   catalogue.kinds =
@@ -196,12 +257,16 @@ void read_kafka_access(TableReader& reader, const std::filesystem::path& directo
       read_choice(reader, "security_protocol", {"plaintext", "ssl", "sasl_plaintext", "sasl_ssl"});
   kafka.sasl_mechanism = read_choice(reader, "sasl_mechanism", {"PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512"});
   reader.text("sasl_username", kafka.sasl_username);
-  std::filesystem::path ca_file, password_file;
+  std::filesystem::path ca_file, password_file, certificate_file;
+  reader.path("certificate_file", certificate_file, directory);
   reader.path("ca_file", ca_file, directory);
   reader.path("password_file", password_file, directory);
   kafka.ca_file = ca_file.string();
   kafka.password_file = password_file.string();
   if (!kafka.uses_tls() && !ca_file.empty()) reader.mistake("ca_file", "needs the security_protocol ssl or sasl_ssl");
+  kafka.certificate_file = certificate_file.string();
+  if (!kafka.uses_tls() && !certificate_file.empty())
+    reader.mistake("certificate_file", "needs the security_protocol ssl or sasl_ssl");
   const char* detail =
       kafka.uses_sasl() ? "is missing: SASL needs it" : "needs the security_protocol sasl_plaintext or sasl_ssl";
   if (kafka.uses_sasl() == kafka.sasl_username.empty()) reader.mistake("sasl_username", detail);

@@ -112,6 +112,7 @@ struct KibanaConfig {
   std::string directory;
   std::string node;           ///< the Node.js program: a path on the agents, or within the folder
   std::string elasticsearch;  ///< the version of Elasticsearch that it is installed for by itself
+  std::string image;
 };
 
 struct LogConfig {

@@ -333,13 +333,17 @@ void read_kibanas(const toml::array* array, const std::string& table, Config& co
     reader.text("sha256", kibana.sha256);
     reader.text("directory", kibana.directory);
     reader.text("node", kibana.node);
+    reader.text("image", kibana.image);
     reader.text(engine, kibana.elasticsearch);
     reader.done();
     for (std::string* version : {&kibana.version, &kibana.elasticsearch}) {
       if (table != "kibana" && !version->empty()) version->insert(0, "opensearch ");
     }
     if (kibana.version.empty()) reader.mistake("version", "is missing: set a version such as \"5.1.1\"");
-    if (kibana.uri.empty()) reader.mistake("uri", "is missing: set the URI from which agents fetch the archive");
+    if (kibana.uri.empty() && kibana.image.empty())
+      reader.mistake("uri", "is missing: set the URI from which agents fetch the archive");
+    if (!kibana.uri.empty() && !kibana.image.empty()) reader.mistake("image", "cannot be combined with uri");
+    check_image(reader, kibana.image);
     check_sha256(reader, kibana.sha256);
     if (!kibana.version.empty() && !versions.insert(kibana.version).second) {
       reader.mistake("version", "is listed twice");

@@ -59,7 +59,10 @@ state::Isolation isolation_of(const config::Config& config) {
   add_program(config.haproxy_program);
   for (const config::KibanaConfig& kibana : config.kibanas) add_program(kibana.node);
   if (config.companions != nullptr) {
-    for (const model::CompanionKind& kind : config.companions->kinds) add_program(kind.source.program);
+    for (const model::CompanionKind& kind : config.companions->kinds) {
+      add_program(kind.source.program);
+      add_path(isolation.hidden, kind.folder_root);
+    }
   }
   add_path(isolation.hidden, config.data_dir.string());
   add_path(isolation.hidden, config.backup.folder.string());

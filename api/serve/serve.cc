@@ -175,7 +175,7 @@ int serve(const std::string& config_file, bool check_only, const std::string& ve
   std::vector<model::KafkaCluster> kafkas = config->kafkas;
   if (config->ha) kafkas.emplace_back(config->ha->kafka).name = "of [ha]";
   for (const model::KafkaCluster& one : kafkas) {
-    for (const auto& file : {kafka::read_password(one), kafka::read_authorities(one)}) {
+    for (const auto& file : {kafka::read_password(one), kafka::read_authorities(one), kafka::read_certificate(one)}) {
       if (file) continue;
       std::cerr << config_file << ": kafka " << one.name << ": " << file.error().detail << "\n";
       return kWrongConfig;

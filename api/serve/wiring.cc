@@ -69,7 +69,8 @@ kibana::Catalogue kibanas_of(const config::Config& config) {
                                           .sha256 = entry.sha256,
                                           .directory = entry.directory,
                                           .node = entry.node,
-                                          .elasticsearch = entry.elasticsearch};
+                                          .elasticsearch = entry.elasticsearch,
+                                          .image = entry.image};
   }
   return catalogue;
 }

@@ -7,8 +7,11 @@
 #include "core/commands/checks.h"
 #include "core/commands/companions.h"
 #include "core/commands/validate.h"
+#include "core/definition/outcome.h"
 #include "core/model/companion_kind.h"
 #include "core/model/engine.h"
+#include "core/model/platforms.h"
+#include "core/state/companions.h"
 #include "core/state/following.h"
 #include "core/state/isolation.h"
 
@@ -61,7 +64,9 @@ std::string names_or_none(const Items& items) {
   return names.empty() ? "none" : joined(names);
 }
 
-Result<void> settle_parameters(const model::CompanionKind& kind, model::SetCompanion& wanted) {
+/// `before` is null for a companion that is new to this kind.
+Result<void> settle_parameters(const model::CompanionKind& kind, const model::Companion* before,
+                               model::SetCompanion& wanted) {
   std::set<std::string> given;
   for (const model::Label& one : wanted.parameters()) {
     ESAAS_CHECK(validate_word(one.key(), "parameters.key", "_"));
@@ -77,6 +82,9 @@ Result<void> settle_parameters(const model::CompanionKind& kind, model::SetCompa
   }
   for (const model::CompanionParameter& known : kind.parameters) {
     if (given.contains(known.name)) continue;
+    if (known.former_value && before != nullptr &&
+        std::ranges::count(before->parameters(), known.name, &model::Label::key) == 0)
+      continue;
     if (!known.default_value) return refuse("parameters." + known.name, "is missing. " + known.description, "required");
     model::Label& label = *wanted.add_parameters();
     label.set_key(known.name);
@@ -87,7 +95,7 @@ Result<void> settle_parameters(const model::CompanionKind& kind, model::SetCompa
 }
 
 Result<void> settle_kafka(const state::Cluster& cluster, const model::CompanionCatalogue& catalogue,
-                          model::SetCompanion& wanted) {
+                          const model::CompanionKind& kind, model::SetCompanion& wanted) {
   model::KafkaInput& input = *wanted.mutable_kafka();
   const model::KafkaCluster* kafka = model::find_kafka(&catalogue, input.name());
   if (kafka == nullptr || !kafka->admits(cluster.tenant())) {
@@ -97,6 +105,12 @@ Result<void> settle_kafka(const state::Cluster& cluster, const model::CompanionC
         "kafka.name",
         fmt::format("must name a Kafka cluster; tenant {} may use {}", cluster.tenant(), names_or_none(usable)),
         "known_kafka");
+  }
+  if (kind.has_artifact && kafka->shares_credentials()) {
+    return refuse("kafka.name",
+                  "has credentials that other tenants share, and your code would get them: have an administrator add "
+                  "a [[kafka]] entry for this tenant alone",
+                  "own_kafka_credentials");
   }
   std::ranges::sort(*input.mutable_topics());
   // Another group would read the topics again from their start.
@@ -118,16 +132,19 @@ Result<void> settle_kind(const state::Cluster& cluster, const model::CompanionCa
     return refuse("kind", "must be one that the configuration has: haproxy, kibana, " + names_or_none(catalogue->kinds),
                   "known_kind");
   }
-  ESAAS_CHECK(settle_parameters(*kind, wanted));
   const auto before = installed_companion(cluster, wanted.name());
-  if (!before || (*before)->companion().kind() != kind->name) {
+  const bool is_new = !before || (*before)->companion().kind() != kind->name;
+  ESAAS_CHECK(settle_parameters(*kind, is_new ? nullptr : &(*before)->companion(), wanted));
+  if (is_new) {
     model::Resources defaults;
     defaults.set_cpus_milli(kind->cpus_milli);
     defaults.set_mem_mib(kind->mem_mib);
     defaults.set_disk_mib(kind->disk_mib);
     *wanted.mutable_resources() = with(defaults, wanted.resources());
   }
-  if (kind->consumes_kafka) return settle_kafka(cluster, *catalogue, wanted);
+  if (!kind->folder_root.empty() && model::platform_of(cluster.spec()) != model::kMesos)
+    return refuse("kind", kind->name + " needs a lasting folder, which only clusters on Mesos have", "fits_kind");
+  if (kind->consumes_kafka) return settle_kafka(cluster, *catalogue, *kind, wanted);
   if (wanted.has_kafka()) return refuse("kafka", kind->name + " does not consume from Kafka", "fits_kind");
   return {};
 }
@@ -156,6 +173,21 @@ struct Pairing {
   }
 };
 
+/// Its workers would wait for it for ever, and so would the operations on them.
+Result<void> check_no_workers(const state::FleetState& state, const state::Cluster& cluster, const std::string& name,
+                              const std::string& new_kind, const Context& context) {
+  const state::Cluster to_be = definition::cluster_to_be(state, cluster);
+  for (const model::NodeGroup& group : to_be.spec().node_groups()) {
+    const model::CompanionKind* kind = model::find_companion_kind(context.companions, group.companion().kind());
+    if (group.count() == 0 || kind == nullptr || kind->sibling_kind.empty() || kind->sibling_kind == new_kind ||
+        state::parameter_of(group.companion(), model::kSiblingParameter) != name)
+      continue;
+    return fail(ErrorCode::kConflict, fmt::format("companion {} works for {}: remove it first", group.name(), name), "",
+                "known_sibling");
+  }
+  return {};
+}
+
 }  // namespace
 
 Result<model::Request> settle_companion(const state::Cluster& cluster, model::Request request, const Context& context) {
@@ -171,6 +203,36 @@ Result<model::Request> settle_companion(const state::Cluster& cluster, model::Re
     ESAAS_CHECK(settle_kind(cluster, context.companions, *request.mutable_set_companion()));
   }
   return request;
+}
+
+Result<void> check_companion_group(const state::FleetState& state, const state::Cluster& cluster,
+                                   const model::Request& request, const Context& context) {
+  if (request.has_remove_companion())
+    return check_no_workers(state, cluster, request.remove_companion().name(), "", context);
+  const std::string& name = request.has_set_companion() ? request.set_companion().name()
+                            : request.has_resize()      ? request.resize().group()
+                                                        : request.scale().group();
+  const model::NodeGroup* before = state::find_group(cluster.spec(), name);
+  if (!request.has_set_companion() && before == nullptr) return {};
+  const model::NodeGroup group =
+      request.has_set_companion() ? companion_group(before, request.set_companion()) : *before;
+  const model::CompanionKind* kind = model::find_companion_kind(context.companions, group.companion().kind());
+  if (kind == nullptr) return {};
+  const std::uint32_t count =
+      std::max({request.has_set_companion() ? group.count() : 0, request.scale().count(), request.resize().count()});
+  if (count > kind->instances_max.value_or(count))
+    return refuse("count", fmt::format("must be at most {} for the kind {}", *kind->instances_max, kind->name),
+                  "range");
+  if (!request.has_set_companion()) return {};
+  if (before != nullptr && before->companion().kind() != kind->name)
+    ESAAS_CHECK(check_no_workers(state, cluster, name, kind->name, context));
+  if (kind->sibling_kind.empty()) return {};
+  const state::Cluster to_be = definition::cluster_to_be(state, cluster);
+  const std::string sibling(state::parameter_of(group.companion(), model::kSiblingParameter));
+  const auto found = installed_companion(to_be, sibling);
+  if (sibling != name && found && (*found)->companion().kind() == kind->sibling_kind) return {};
+  return refuse("parameters.sibling", "must name a companion of the kind " + kind->sibling_kind + ": set that first",
+                "known_sibling");
 }
 
 Result<void> check_companion_engines(const state::FleetState& state, const state::Cluster& cluster,

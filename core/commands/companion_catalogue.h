@@ -13,4 +13,8 @@ Result<model::Request> settle_companion(const state::Cluster& cluster, model::Re
 Result<void> check_companion_engines(const state::FleetState& state, const state::Cluster& cluster,
                                      const model::Request& request, const Context& context);
 
+/// The number of instances fits the kind, and a sibling is there for as long as others work for it.
+Result<void> check_companion_group(const state::FleetState& state, const state::Cluster& cluster,
+                                   const model::Request& request, const Context& context);
+
 }  // namespace esaas::command

@@ -8,6 +8,7 @@
 
 #include "core/base/json_reading.h"
 #include "core/base/proto_json.h"
+#include "core/base/text.h"
 #include "core/commands/attribution.h"
 #include "core/commands/checks.h"
 #include "core/commands/decide_operation.h"
@@ -16,6 +17,8 @@
 #include "core/events/event.pb.h"
 #include "core/model/capabilities.h"
 #include "core/model/content.h"
+#include "core/model/saved_query.h"
+#include "core/model/wildcard.h"
 #include "core/state/contents.h"
 
 namespace esaas::command {
@@ -24,6 +27,8 @@ namespace {
 /// A number that was meant as days must not delete everything at once.
 constexpr std::uint64_t kDeleteAfterSMin = 3600;
 constexpr std::uint64_t kRolloverAfterSMin = 60;
+/// Each is run with every sample.
+constexpr std::ptrdiff_t kSavedQueriesMax = 20;
 
 // ---- Lifecycle ----
 
@@ -54,6 +59,33 @@ Result<void> validate_rule(const model::LifecycleRule& rule, const std::string& 
                     "lifecycle_order");
   }
   return validate_order(rule, field);
+}
+
+/// The earlier rule that selects all that this one would; null: there is none.
+const model::LifecycleRule* overruling(const LifecycleRules& rules, const model::LifecycleRule& rule) {
+  for (const model::LifecycleRule& earlier : rules) {
+    if (earlier.indices() == rule.indices()) break;
+    if (earlier.indices() == "_all" || model::matches_wildcard(earlier.indices(), rule.indices())) return &earlier;
+  }
+  return nullptr;
+}
+
+/// A rule that an older version has accepted may stay as it is, so that the others can still be changed.
+Result<void> check_all_rules_apply(const LifecycleRules& before, const LifecycleRules& rules) {
+  for (int i = 0; i < rules.size(); ++i) {
+    const model::LifecycleRule* winner = overruling(rules, rules[i]);
+    if (winner == nullptr) continue;
+    const auto old = std::ranges::find(before, rules[i].indices(), &model::LifecycleRule::indices);
+    if (old != before.end() && overruling(before, *old) != nullptr &&
+        old->SerializeAsString() == rules[i].SerializeAsString())
+      continue;
+    return refuse(
+        fmt::format("rules[{}].indices", i),
+        fmt::format("the rule for {} would never apply, because the one for {} comes first: put it before that",
+                    rules[i].indices(), winner->indices()),
+        "rule_can_apply");
+  }
+  return {};
 }
 
 Result<void> check_tier(const state::Cluster& cluster, std::string_view tier, const std::string& field) {
@@ -88,10 +120,29 @@ Result<void> validate_alias(const boost::json::object& body, const std::string& 
   return {};
 }
 
+Result<void> validate_query(const model::ContentItem& item, const boost::json::object& body, const std::string& field) {
+  constexpr auto kMembers = std::to_array<std::string_view>({"indices", "query", "time_field", "within_s", "limit"});
+  // All of it has to fit into the line of a request.
+  constexpr std::size_t kTextBytesMax = 1'000;
+  for (const auto& member : body) {
+    if (std::ranges::count(kMembers, std::string_view(member.key())) == 0)
+      return refuse(field, "a query takes only " + joined(kMembers), "query_body");
+  }
+  const model::SavedQuery query = model::saved_query_of(item);
+  for (const std::string_view name : split(query.indices, ','))
+    ESAAS_CHECK(validate_index(std::string(name), field + ".indices"));
+  if (trimmed(query.query).empty()) return refuse(field + ".query", "is missing", "required");
+  if (query.indices.size() + query.query.size() > kTextBytesMax)
+    return refuse(field + ".query", "is too long", "length");
+  ESAAS_CHECK(validate_word(query.time_field, field + ".time_field", "._@", 100));
+  ESAAS_CHECK(in_range(static_cast<std::uint64_t>(query.within_s), 10, 86'400, field + ".within_s"));
+  return in_range(static_cast<std::uint64_t>(query.limit.value_or(0)), 0, UINT32_MAX, field + ".limit");
+}
+
 Result<void> validate_item(const model::ContentItem& item, const std::string& field) {
   if (item.kind() == model::CONTENT_KIND_UNSPECIFIED)
-    return refuse(field + ".kind", "must be pipeline, component_template, index_template, template, alias or file",
-                  "required");
+    return refuse(field + ".kind",
+                  "must be pipeline, component_template, index_template, template, alias, file or query", "required");
   ESAAS_CHECK(validate_word(item.name(), field + ".name", "._@-", 200));
   if (item.name().starts_with('.') || item.name().starts_with('_') || item.name().starts_with("esaas-"))
     return refuse(field + ".name", "must not begin with a dot, an underscore or esaas-", "content_name");
@@ -99,6 +150,7 @@ Result<void> validate_item(const model::ContentItem& item, const std::string& fi
   if (!body || !body->is_object()) return refuse(field + ".body", "must be an object", "type");
   if (model::is_file(item) && (body->get_object().size() != 1 || !json_at(*body, {"text"}).is_string()))
     return refuse(field + ".body", "a file has only its text", "file_body");
+  if (model::is_query(item)) return validate_query(item, body->get_object(), field + ".body");
   return item.kind() == model::CONTENT_KIND_ALIAS ? validate_alias(body->get_object(), field + ".body")
                                                   : Result<void>();
 }
@@ -149,6 +201,7 @@ Result<Events> begin(const state::Cluster& cluster, const std::string& id, const
   event::Event event = lifecycle_changed(cluster, request.rules());
   if (event.lifecycle_changed().after().SerializeAsString() == cluster.spec().lifecycle().SerializeAsString())
     return refuse("rules", "cluster " + cluster.name() + " already has these values", "changes_something");
+  ESAAS_CHECK(check_all_rules_apply(cluster.spec().lifecycle().rules(), request.rules()));
   // Any change counts: without one rule, its indices fall to the next.
   if (std::ranges::any_of(request.rules(), state::deletes))
     ESAAS_CHECK(validate_confirm(request.confirm(), cluster.name(), "these rules delete indices"));
@@ -159,6 +212,8 @@ Result<void> validate(const model::SetContent& request) {
   if (request.items_size() > kContentItemsMax)
     return refuse("items", "has too many entries; the maximum is " + std::to_string(kContentItemsMax), "items_max");
   if (request.ByteSizeLong() > kContentBytesMax) return refuse("items", "must not exceed 256 KiB in all", "length");
+  if (std::ranges::count_if(request.items(), model::is_query) > kSavedQueriesMax)
+    return refuse("items", "must not have more than 20 queries", "items_max");
   for (int i = 0; i < request.items_size(); ++i) {
     const std::string field = fmt::format("items[{}]", i);
     ESAAS_CHECK(validate_item(request.items(i), field));

@@ -123,7 +123,8 @@ Result<void> check_follower_of_url(const state::Cluster& cluster, const model::R
   return check_forced_switch(cluster, request);
 }
 
-Result<void> check_follower(const state::Cluster& cluster, const model::Request& request) {
+Result<void> check_follower(const state::FleetState& state, const state::Cluster& cluster,
+                            const model::Request& request) {
   const model::CopyStage stage = cluster.following().stage();
   const std::string& source = cluster.following().source();
   const std::string follows = cluster.name() + " follows " + source;
@@ -141,6 +142,8 @@ Result<void> check_follower(const state::Cluster& cluster, const model::Request&
   if (request.has_set_user() || request.has_remove_user() || request.has_restore_snapshot() || request.has_content()) {
     return unfit(follows + " and takes its users and indices from there");
   }
+  if (request.has_lifecycle())
+    return unfit(fmt::format("{}, whose lifecycle rules decide: change {} instead", follows, source));
   // Nothing is copied to a former source before its rescue, which may need the volume.
   if (request.has_restore_kept() && !request.restore_kept().index() && stage != model::COPY_STAGE_RESCUING) {
     return unfit(fmt::format("{}, and the copy would overwrite the volume: first `esaas cluster release {} --detach`",
@@ -155,7 +158,9 @@ Result<void> check_follower(const state::Cluster& cluster, const model::Request&
   ESAAS_CHECK(check_forced_switch(cluster, request));
   if (!request.has_release()) return {};
   ESAAS_CHECK(must_run(cluster));
-  if (!request.release().detach() && !cluster.active_operation().empty())
+  // A release that has waited meets the removals of its own handover.
+  const state::Operation* active = state.find_operation(cluster.active_operation());
+  if (!request.release().detach() && active != nullptr && !active->request().has_remove_companion())
     return unfit(cluster.active_operation() + " is in progress: wait for it or cancel it");
   return validate_confirm(request.release().confirm(), cluster.name(),
                           request.release().detach() ? "clients of its address no longer reach " + source
@@ -235,7 +240,7 @@ bool waits_for_rescue(const state::Cluster& cluster, const model::Request& reque
 Result<void> check_following(const state::FleetState& state, const state::Cluster& cluster,
                              const model::Request& request) {
   if (state::follows_url(cluster)) return check_follower_of_url(cluster, request);
-  if (cluster.has_following()) return check_follower(cluster, request);
+  if (cluster.has_following()) return check_follower(state, cluster, request);
   if (request.has_undelete() && !request.undelete().detach()) return check_undelete(state, cluster);
   if (request.has_switch_over() || request.has_release() || request.has_limit_copy())
     return unfit(cluster.name() + " follows no other cluster");

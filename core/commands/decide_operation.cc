@@ -14,6 +14,7 @@
 #include "core/commands/copies.h"
 #include "core/commands/engines.h"
 #include "core/commands/fulfil.h"
+#include "core/commands/handover.h"
 #include "core/commands/keystore.h"
 #include "core/commands/kibana_versions.h"
 #include "core/commands/kinds.h"
@@ -182,6 +183,7 @@ Result<Events> decide_settled(const state::FleetState& state, const SubmitOperat
     ESAAS_CHECK(check_tiers_of_rules(state, *cluster, command.request.lifecycle().rules()));
     ESAAS_CHECK(check_kibana(state, *cluster, command.request, context));
     ESAAS_CHECK(check_companion_engines(state, *cluster, command.request, context));
+    ESAAS_CHECK(check_companion_group(state, *cluster, command.request, context));
     ESAAS_CHECK(check_repository(state, *cluster, command.request, context));
   }
   ESAAS_CHECK(check_engine(cluster, command.request, context));
@@ -274,6 +276,10 @@ Result<Events> decide(const state::FleetState& state, const SubmitOperation& com
     SubmitOperation settled = command;
     ESAAS_TRY(settled.request, settle_companion(*cluster, command.request, context));
     return decide_settled(state, settled, context);
+  }
+  if (command.request.has_release() && !command.request.release().detach()) {
+    ESAAS_TRY(Events events, decide_settled(state, command, context));
+    return with_handover(state, command, context, std::move(events));
   }
   if (command.request.has_delete_() || command.request.has_restore_kept()) {
     ESAAS_TRY(const state::Cluster* cluster, find_visible(state, command.cluster, context));

@@ -10,37 +10,16 @@
 #include "core/commands/autoscaling.h"
 #include "core/commands/calendars.h"
 #include "core/commands/checks.h"
+#include "core/commands/surroundings.h"
 #include "core/definition/definition.h"
 #include "core/definition/outcome.h"
 #include "core/events/event.pb.h"
-#include "core/state/following.h"
 
 namespace esaas::command {
 namespace {
 
 /// Other commands wait while the steps are decided.
 constexpr std::size_t kStepsMax = 256;
-
-/// A copy of what a decision about the cluster reads, except for the other clusters that count towards its quota.
-state::FleetState surroundings_of(const state::FleetState& state, const std::string& name) {
-  state::FleetState part;
-  part.head = state.head;
-  const auto add = [&](const state::Cluster* cluster) {
-    if (cluster == nullptr || !part.clusters.try_emplace(cluster->name(), *cluster).second) return;
-    part.cluster_names_by_tenant[cluster->tenant()].insert(cluster->name());
-    for (const std::string& id : definition::open_operations_of(*cluster)) {
-      if (const state::Operation* operation = state.find_operation(id)) part.operations.emplace(id, *operation);
-    }
-  };
-  if (const state::Cluster* cluster = state.find_cluster(name)) {
-    const state::Cluster* source = state::source_of(state, *cluster);
-    add(cluster);
-    add(source);
-    std::ranges::for_each(state::followers_of(state, *cluster), add);
-    if (source != nullptr) std::ranges::for_each(state::followers_of(state, *source), add);
-  }
-  return part;
-}
 
 /// The steps so far, on a copy of the state.
 class Trial {
@@ -127,16 +106,7 @@ class Trial {
     return {};
   }
 
-  void fold(Events more) {
-    for (event::Event& event : more) {
-      event::Event folded = event;
-      folded.set_seq(part_.seq() + 1);
-      folded.set_time_at_us(to_us(context_.now));
-      state::evolve(part_, folded);
-      events_.push_back(std::move(event));
-      ++context_.next_seq;
-    }
-  }
+  void fold(Events more) { command::fold(std::move(more), part_, context_, events_); }
 
   const state::FleetState& state_;
   const std::string& name_;

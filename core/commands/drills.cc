@@ -71,6 +71,7 @@ Result<model::RegisterRepository> registration_in_twin(const state::Cluster& ori
   registration.set_read_only(true);
   if (found->type() != "fs") registration.set_type(found->type());
   if (found->has_client()) registration.set_client(found->client());
+  *registration.mutable_settings() = found->settings();
   return registration;
 }
 

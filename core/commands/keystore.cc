@@ -26,9 +26,18 @@ Result<void> validate(const model::SetKeystore& request) {
 Result<void> check_keystore(const state::FleetState& state, const state::Cluster* cluster,
                             const model::Request& request) {
   const model::ClusterSpec& created = request.create().spec();
+  const std::string& version = (cluster == nullptr ? created : cluster->spec()).version();
+  const bool is_in_settings = can::kKeysInSettings.contains(version);
+  if (request.has_upgrade() && cluster != nullptr && cluster->spec().has_keystore() && is_in_settings &&
+      !can::kKeysInSettings.contains(request.upgrade().version()))
+    return refuse("version", "does not know the keys of the keystore: remove them first", "engine_has_keystore");
   if (!request.has_keystore() && !created.has_keystore()) return {};
-  if (!can::kReloadKeystore.contains((cluster == nullptr ? created : cluster->spec()).version()))
-    return refuse("keystore", "needs Elasticsearch 6.8 or later, or OpenSearch", "engine_has_keystore");
+  if (!is_in_settings && !can::kReloadKeystore.contains(version))
+    return refuse("keystore", "needs Elasticsearch 2, 6.8 or later, or OpenSearch", "engine_has_keystore");
+  // Any other key would be a setting that no rule has checked.
+  const auto is_of_cloud = [](const std::string& key) { return key.starts_with("cloud."); };
+  if (is_in_settings && !std::ranges::all_of(request.keystore().keystore().keys(), is_of_cloud))
+    return refuse("keys", "must begin with cloud. on Elasticsearch 2, such as cloud.aws.access_key", "secure_setting");
   if (cluster != nullptr) {
     const model::Keystore& wanted = request.keystore().keystore();
     if (wanted.keys().empty() || wanted.secret_id() == state::keystore_id(*cluster)) return {};

@@ -67,13 +67,16 @@ struct SupplyCheck {
       return refuse(field, "the administrators allow only the plugins that `esaas catalogue` lists, by name",
                     "plugin_in_catalogue");
     }
-    if (one.uri().empty()) return {};
-    if (is_confined && without_secrets(one.uri()) != one.uri())
-      return refuse(field + ".uri", "has a password or token, which would be stored in the log", "no_secret");
-    const std::string path = local_path_of(one.uri());
-    if (path.empty()) return destination(one.uri(), field + ".uri");
+    return one.uri().empty() ? Result<void>() : archive(one.uri(), field + ".uri");
+  }
+
+  [[nodiscard]] Result<void> archive(const std::string& uri, const std::string& field) const {
+    if (is_confined && without_secrets(uri) != uri)
+      return refuse(field, "has a password or token, which would be stored in the log", "no_secret");
+    const std::string path = local_path_of(uri);
+    if (path.empty()) return destination(uri, field);
     if (!is_confined || depth_of(isolation.readable, path) > depth_of(isolation.hidden, path)) return {};
-    return refuse(field + ".uri",
+    return refuse(field,
                   "is a file that nodes cannot read: give a URL, or have an administrator add its folder to "
                   "isolation.readable",
                   "readable_file");
@@ -83,6 +86,8 @@ struct SupplyCheck {
     const model::CompanionKind* kind = model::find_companion_kind(context.companions, wanted.kind());
     if (kind == nullptr) return {};
     for (const model::Label& given : wanted.parameters()) {
+      if (kind->has_artifact && given.key() == model::kArtifactParameter)
+        ESAAS_CHECK(archive(given.value(), "parameters." + given.key()));
       const auto known = std::ranges::find(kind->parameters, given.key(), &model::CompanionParameter::name);
       if (known == kind->parameters.end() || !known->is_destination || known->default_value == given.value()) continue;
       ESAAS_CHECK(destination(given.value(), "parameters." + given.key()));

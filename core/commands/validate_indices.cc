@@ -5,6 +5,7 @@
 #include "core/commands/checks.h"
 #include "core/commands/repositories.h"
 #include "core/commands/validate.h"
+#include "core/model/repository_settings.h"
 
 namespace esaas::command {
 namespace {
@@ -58,6 +59,28 @@ Result<void> validate_location(const std::string& location) {
   return refuse("location", "must not contain control characters", "characters");
 }
 
+Result<void> validate_bucket_settings(const model::RegisterRepository& request) {
+  for (const model::Setting& setting : request.settings()) {
+    if (std::ranges::count(model::kRepositorySettings, setting.key()) == 0)
+      return refuse("settings", "takes only " + joined(model::kRepositorySettings) + "; keys belong in the keystore",
+                    "repository_setting");
+    if (std::ranges::count(request.settings(), setting.key(), &model::Setting::key) > 1)
+      return refuse("settings." + setting.key(), "is given twice", "unique");
+    ESAAS_CHECK(validate_word(setting.value(), "settings." + setting.key(), "._:/-[]", 300));
+  }
+  return {};
+}
+
+Result<void> validate_prefix(const model::RestoreSnapshot& request) {
+  ESAAS_CHECK(validate_word(request.prefix(), "prefix", "._-", 100));
+  ESAAS_CHECK(validate_index(request.prefix(), "prefix"));
+  if (request.prefix().starts_with('.') || request.prefix().starts_with('_'))
+    return refuse("prefix", "must begin with a letter or a digit", "index_name");
+  const auto is_all = [](const std::string& name) { return name == "_all" || name.starts_with('*'); };
+  if (!request.indices().empty() && std::ranges::none_of(request.indices(), is_all)) return {};
+  return refuse("indices", "must be named for a restore with a prefix, and not begin with *", "required");
+}
+
 }  // namespace
 
 Result<void> validate_index(const std::string& name, const std::string& field) {
@@ -102,8 +125,11 @@ Result<void> validate(const model::RegisterRepository& request) {
   ESAAS_CHECK(validate_repository_name(request.repository(), "repository"));
   if (!request.has_type() || request.type() == "fs") {
     if (request.has_client()) return refuse("client", "is only for a repository in a bucket", "repository_type");
+    if (!request.settings().empty())
+      return refuse("settings", "is only for a repository in a bucket", "repository_type");
     return validate_location(request.location());
   }
+  ESAAS_CHECK(validate_bucket_settings(request));
   if (!is_bucket_type(request.type())) return refuse("type", "must be fs, s3, gcs or azure", "repository_type");
   if (request.has_client()) ESAAS_CHECK(validate_word(request.client(), "client", "_-"));
   if (request.location().empty() || request.location().starts_with('/') || request.location().contains("://"))
@@ -124,6 +150,7 @@ Result<void> validate(const model::DeleteSnapshot& request) {
 
 Result<void> validate(const model::RestoreSnapshot& request) {
   if (request.has_features()) ESAAS_CHECK(validate_word(request.features(), "features", "_,", 500));
+  if (request.has_prefix()) ESAAS_CHECK(validate_prefix(request));
   if (request.features().contains("security"))
     return refuse("features", "must not include security, which would replace the cluster's users", "keeps_users");
   ESAAS_CHECK(validate_repository_name(request.repository(), "repository"));

@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <numeric>
 
 #include "core/base/proto_json.h"
 #include "core/commands/autoscaling.h"
@@ -12,6 +13,7 @@
 #include "core/commands/companions.h"
 #include "core/definition/changes.h"
 #include "core/definition/comparison.h"
+#include "core/model/companion_kind.h"
 #include "core/model/content.h"
 #include "core/model/weekly_hours.h"
 
@@ -125,9 +127,19 @@ model::SetCompanion with_defaults(const Comparison& comparison, const model::Set
   return command::companion_request(command::companion_group(before, settled->set_companion()));
 }
 
+/// The positions, so that a companion comes after the sibling that it names.
+std::vector<int> siblings_first(const google::protobuf::RepeatedPtrField<model::SetCompanion>& companions) {
+  std::vector<int> order(static_cast<std::size_t>(companions.size()));
+  std::iota(order.begin(), order.end(), 0);
+  std::ranges::stable_partition(order, [&](int at) {
+    return std::ranges::count(companions[at].parameters(), model::kSiblingParameter, &model::Label::key) == 0;
+  });
+  return order;
+}
+
 void compare_companions(Comparison& comparison) {
   const auto& wanted = comparison.wanted.companions();
-  for (int at = 0; at < wanted.size(); ++at) {
+  for (const int at : siblings_first(wanted)) {
     const model::SetCompanion* now = find_in(comparison.now.companions(), wanted[at], &model::SetCompanion::name);
     // A default that its kind has gained since is no reason to replace it.
     if (change_of(now, wanted[at]).empty()) continue;
@@ -136,7 +148,10 @@ void compare_companions(Comparison& comparison) {
     *comparison.add("companion " + wanted[at].name() + " is " + what, item_path("companions", at))
          .mutable_set_companion() = wanted[at];
   }
-  for (const model::SetCompanion& now : comparison.now.companions()) {
+  std::vector<int> removals = siblings_first(comparison.now.companions());
+  std::ranges::reverse(removals);
+  for (const int at : removals) {
+    const model::SetCompanion& now = comparison.now.companions(at);
     if (find_in(wanted, now, &model::SetCompanion::name) != nullptr) continue;
     comparison.add("companion " + now.name() + " is removed", "companions", "name")
         .mutable_remove_companion()

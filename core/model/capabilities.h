@@ -52,6 +52,10 @@ inline constexpr Engines kAbandonNewShards{before({5})};
 inline constexpr Engines kRunWithoutSecurityManager{since({8, 18}), since({3})};
 /// The keystore takes any value as a file, and nodes can reload it.
 inline constexpr Engines kReloadKeystore{since({6, 8}), kAllVersions};
+/// It has no keystore, and its plugins for buckets read their keys from its configuration file.
+inline constexpr Engines kKeysInSettings{before({5})};
+/// The plugins for buckets are modules of every build.
+inline constexpr Engines kBucketModules{since({8})};
 /// With a module that not every build has.
 inline constexpr Engines kReloadAnalyzers{since({7, 3}), kAllVersions};
 inline constexpr Engines kRunAsRoot{before({5})};
@@ -110,11 +114,17 @@ inline constexpr Engines kDefaultPipeline{since({6, 5}), kAllVersions};
 /// A template has a list index_patterns instead of one pattern.
 inline constexpr Engines kTemplatePatterns{since({6}), kAllVersions};
 inline constexpr Engines kComposableTemplates{since({7, 8}), kAllVersions};
+/// A new legacy template is refused if a composable one, such as a catch-all, matches its pattern.
+inline constexpr Engines kRefuseLegacyTemplates{.elasticsearch = since({8})};
 inline constexpr Engines kDataStreams{since({7, 9}), kAllVersions};
 /// The copier can read it.
 inline constexpr Engines kCopiedFrom{{.from = {2, 3}, .until = {10}}, before({4})};
 /// A data stream's time field may have another name than @timestamp.
 inline constexpr Engines kNamedTimestamp{.opensearch = kAllVersions};
+/// The S3 client reads the token of a service account only through a link in the configuration folder.
+inline constexpr Engines kLinkedWebIdentity{.elasticsearch = since({8})};
+/// The default build has a template that makes a data stream of each name like logs-*-*.
+inline constexpr Engines kLogsTemplate{.elasticsearch = since({7, 9})};
 /// A data stream whose name matches logs-*-* stores no _source, unless its template sets index.mode.
 inline constexpr Engines kLogsModeByDefault{.elasticsearch = since({9})};
 /// POST /_migration/system_features reindexes the engine's own indices.

@@ -26,6 +26,8 @@ struct CompanionParameter {
   std::string pattern = "[A-Za-z0-9._:/@,+=-]*";  ///< RE2, for the whole value
   std::optional<std::string> default_value = {};  ///< absent: it is required
   bool is_destination = false;                    ///< HOST:PORT or a URL that the companion connects to
+  /// For companions that were defined before the kind had this parameter; absent: the default.
+  std::optional<std::string> former_value = {};
 
   /// Never with a control character, whatever the pattern.
   [[nodiscard]] bool accepts(const std::string& value) const;
@@ -39,7 +41,17 @@ struct TemplateFile {
 /// What a companion's user may do in a secured cluster. All from kRead on include monitoring. kIndex is kWrite, and
 /// also searching for what it has written; kSearch is kRead, and all that shows how indices are defined. The numbers
 /// are part of the users' names.
-enum class CompanionAccess : std::uint8_t { kNone, kMonitor, kRead, kWrite, kIndex, kSearch, kKibana, kFiles };
+enum class CompanionAccess : std::uint8_t {
+  kNone,
+  kMonitor,
+  kRead,
+  kWrite,
+  kIndex,
+  kSearch,
+  kKibana,
+  kFiles,
+  kReadWrite
+};
 
 struct CompanionKind {
   std::string name = {};
@@ -57,6 +69,10 @@ struct CompanionKind {
   std::uint32_t mem_mib = 256;
   std::uint32_t disk_mib = 256;
   std::uint32_t kill_grace_ms = 10'000;
+  std::optional<std::uint32_t> instances_max = {};
+  bool has_artifact = false;      ///< it runs the tenant's code, which the two artifact parameters name
+  std::string sibling_kind = {};  ///< it works for a companion of this kind, which the sibling parameter names
+  std::string folder_root = {};   ///< on all agents; below it, each companion has a folder that outlives its tasks
 
   [[nodiscard]] bool works_with(std::string_view engine) const;
 };
@@ -64,6 +80,12 @@ struct CompanionKind {
 /// Their groups have roles and requests of their own, so the catalogue does not hold them.
 inline constexpr char kHaproxyKind[] = "haproxy";
 inline constexpr char kKibanaKind[] = "kibana";
+
+inline constexpr char kIndexerKind[] = "indexer";
+
+inline constexpr char kArtifactParameter[] = "artifact";
+inline constexpr char kChecksumParameter[] = "artifact_sha256";
+inline constexpr char kSiblingParameter[] = "sibling";
 
 struct CompanionCatalogue {
   std::vector<CompanionKind> kinds = {};

@@ -25,6 +25,9 @@ void bodies_to_objects(boost::json::value& items);
 boost::json::value body_of(const ContentItem& item);
 
 inline bool is_file(const ContentItem& item) { return item.kind() == CONTENT_KIND_FILE; }
+inline bool is_query(const ContentItem& item) { return item.kind() == CONTENT_KIND_QUERY; }
+/// It is put and read through the engine's API.
+inline bool is_in_engine(const ContentItem& item) { return !is_file(item) && !is_query(item); }
 ContentItems files_in(const ContentItems& items);
 /// The files among `others` are added, or replace those of their names.
 ContentItems with_files_of(ContentItems items, const ContentItems& others);

@@ -17,9 +17,14 @@ struct KafkaCluster {
   std::string sasl_username = {};
   std::string password_file = {};         ///< on the controller's machine
   std::vector<std::string> tenants = {};  ///< that may use it; "*": all
+  std::string certificate_file = {};      ///< on the controller's machine: a client's certificate, chain and key
 
   [[nodiscard]] bool uses_tls() const { return security_protocol.ends_with("ssl"); }
   [[nodiscard]] bool uses_sasl() const { return security_protocol.starts_with("sasl_"); }
+  /// A tenant's own code could keep these credentials, and use them for the other tenants' consumer groups.
+  [[nodiscard]] bool shares_credentials() const {
+    return (uses_sasl() || !certificate_file.empty()) && (tenants.size() > 1 || admits("*"));
+  }
   [[nodiscard]] bool admits(std::string_view tenant) const {
     return std::ranges::any_of(tenants, [&](const std::string& one) { return one == "*" || one == tenant; });
   }

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/model/companion_kind.h"
 #include "core/model/resources.h"
 #include "core/state/node_facts.h"
 #include "core/state/platforms.h"
@@ -30,6 +31,19 @@ bool needs_replacement(const Cluster& cluster, const model::NodeGroup& group, co
   const model::LaunchInputs& inputs = node.task().inputs();
   return group.count() == 1 && inputs.has_definition() && is_joined(node) && !node.task().kill_intended() &&
          !is_same_definition(inputs.definition(), group);
+}
+
+std::string_view parameter_of(const model::Companion& companion, std::string_view name) {
+  const auto found = std::ranges::find(companion.parameters(), name, &model::Label::key);
+  return found == companion.parameters().end() ? std::string_view() : found->value();
+}
+
+bool is_paused_indexer(const model::NodeGroup& group) {
+  return group.companion().kind() == model::kIndexerKind && parameter_of(group.companion(), "paused") == "yes";
+}
+
+bool should_consume(const Cluster& cluster, const model::NodeGroup& group) {
+  return cluster.phase() == CLUSTER_PHASE_RUNNING && cluster.bootstrapped() && !is_paused_indexer(group);
 }
 
 bool restarts_companions(const Cluster& cluster, const model::Request& request) {

@@ -15,6 +15,12 @@ bool is_same_definition(const model::NodeGroup& left, const model::NodeGroup& ri
 /// keeps working until a second one has passed the health check with the new definition.
 bool needs_replacement(const Cluster& cluster, const model::NodeGroup& group, const Node& node);
 
+/// As it was given; empty: it was not.
+std::string_view parameter_of(const model::Companion& companion, std::string_view name);
+bool is_paused_indexer(const model::NodeGroup& group);
+/// Of consumers of Kafka. Those of a released cluster write to its successor.
+bool should_consume(const Cluster& cluster, const model::NodeGroup& group);
+
 /// The request restarts a group of proxies, of Kibana or with a kind, and so no node of the engine.
 bool restarts_companions(const Cluster& cluster, const model::Request& request);
 /// The group with a kind that the request is about, or null.

@@ -66,6 +66,7 @@ model::LaunchInputs wanted_inputs(const Cluster& cluster, const Node& node) {
   if (is_proxy(wanted.group) && cluster.spec().access().has_address()) inputs.set_serves_gateways(true);
   if (!is_companion(wanted.group) && has_node_files(cluster.spec())) {
     inputs.set_files_seq(cluster.files_seq());
+    if (can::kRefuseLegacyTemplates.contains(wanted.version)) inputs.set_reads_component_parcels(true);
     if (cluster.spec().has_keystore()) *inputs.mutable_keystore() = cluster.spec().keystore();
   }
   if (wanted.group.has_companion()) *inputs.mutable_definition() = companion_definition(wanted.group);

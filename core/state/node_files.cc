@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/events/event.pb.h"
+#include "core/model/capabilities.h"
 #include "core/model/content.h"
 #include "core/state/launch_inputs.h"
 
@@ -17,6 +18,9 @@ bool has_same_keys(const model::Keystore& one, const model::Keystore& other) {
 }
 
 bool can_fetch_files(const model::ClusterSpec& spec, const model::LaunchInputs& inputs) {
+  if (can::kKeysInSettings.contains(spec.version()) &&
+      inputs.keystore().SerializeAsString() != spec.keystore().SerializeAsString())
+    return false;
   return (inputs.has_files_seq() || !has_node_files(spec)) && has_same_keys(inputs.keystore(), spec.keystore());
 }
 

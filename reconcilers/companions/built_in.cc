@@ -21,6 +21,10 @@ constexpr char kIndexerFile[] = R"json({
   "instance": "{{instance}}", "cluster": "{{upstream}}", "nodes": {{addresses}},
   "ca_file": "{{ca_file}}", {{#secure}}"user": "{{user}}", "password": "{{password}}",{{/secure}}
   "index": "{{parameter.index}}", "dated": "{{parameter.dated}}", "pipeline": "{{parameter.pipeline}}",
+  "fields": "{{parameter.fields}}", "charset": "{{parameter.charset}}", "version": "{{engine}} {{version}}",
+  "paused": "{{parameter.paused}}", "rewind": "{{parameter.rewind}}", "retry": "{{parameter.retry}}",
+  "alias": "{{parameter.alias}}", "mem_mib": "{{mem_mib}}",
+  "kafka_certificate_file": "{{kafka.certificate_file}}",
   "rate": "{{parameter.rate}}", {{#mapping_types}}"needs_type": true,{{/mapping_types}}
   "brokers": {{kafka.brokers}}, "topics": {{kafka.topics}}, "group": "{{kafka.group}}",
   {{#kafka.user}}"kafka_user": "{{.}}", "kafka_password_file": "kafka.password",{{/kafka.user}}
@@ -33,8 +37,13 @@ command -v "$ESAAS_PROGRAM" > /dev/null || { echo "ERROR: $ESAAS_PROGRAM is not 
 exec "$ESAAS_PROGRAM" indexer indexer.json
 )sh";
 
+constexpr char kCharsets[] =
+    "utf-8|utf-16(le|be)?|gbk|gb2312|gb18030|big5|shift_jis|euc-(jp|kr)|iso-8859-([1-9]|1[35])|windows-125[0-8]|koi8-["
+    "ru]";
+constexpr char kRewinds[] = R"((\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ@[0-9A-Za-z]{1,20})?)";
+
 model::CompanionKind indexer() {
-  return {.name = kIndexerKind,
+  return {.name = model::kIndexerKind,
           .description = "Indexes each message from Kafka once, and keeps those that are rejected.",
           .source = {.program = "esaas"},
           .command = kIndexerCommand,
@@ -44,7 +53,16 @@ model::CompanionKind indexer() {
                          {"dated", "With daily or monthly, the date of each message is added to the index name.",
                           "no|daily|monthly", "no"},
                          {"pipeline", "The ingest pipeline for the messages.", "[A-Za-z0-9._@-]{0,200}", ""},
-                         rate_parameter()},
+                         rate_parameter(),
+                         {"fields",
+                          "timed takes the shipper's time; ecs also gives common fields one shape; raw does neither.",
+                          "timed|ecs|raw", "timed", false, "raw"},
+                         {"charset", "The character set of the messages.", kCharsets, "utf-8", false, "utf-8"},
+                         {"paused", "With yes, the messages wait in Kafka.", "no|yes", "no", false, "no"},
+                         {"rewind", "The last order to rewind.", kRewinds, "", false, ""},
+                         {"retry", "The last order to retry.", "[0-9A-Za-z]{0,20}", "", false, ""},
+                         {"alias", "With yes, the messages wait while the index is no alias.", "no|yes", "no", false,
+                          "no"}},
           .health = {.ready_after = kReadyAfter},
           .consumes_kafka = true,
           .access = model::CompanionAccess::kIndex,
@@ -115,6 +133,7 @@ input(type="imkafka" ruleset="gate" topic="{{.}}" broker={{kafka.brokers}} consu
                  "topic.metadata.refresh.interval.ms=30000",
                  {{#kafka.tls}}"ssl.endpoint.identification.algorithm=https",{{/kafka.tls}}
                  {{#kafka.ca_file}}"ssl.ca.location={{.}}",{{/kafka.ca_file}}
+                 {{#kafka.certificate_file}}"ssl.certificate.location={{.}}", "ssl.key.location={{.}}",{{/kafka.certificate_file}}
                  {{#kafka.user}}"sasl.mechanism={{kafka.mechanism}}", "sasl.username={{.}}",
                  "sasl.password={{kafka.password}}",{{/kafka.user}}
                  "security.protocol={{kafka.protocol}}"])
@@ -180,6 +199,7 @@ constexpr char kLogstashFile[] = R"conf(input {
     codec => "json"
     security_protocol => "${PROTOCOL}"
     {{#kafka.ca_file}}ssl_truststore_location => "{{.}}" ssl_truststore_type => "PEM"{{/kafka.ca_file}}
+    {{#kafka.certificate_file}}ssl_keystore_location => "{{.}}" ssl_keystore_type => "PEM"{{/kafka.certificate_file}}
     {{#kafka.user}}sasl_mechanism => "{{kafka.mechanism}}" jaas_path => "jaas.conf"{{/kafka.user}}
   }
 }

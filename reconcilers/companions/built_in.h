@@ -7,7 +7,6 @@
 
 namespace esaas::companion {
 
-inline constexpr char kIndexerKind[] = "indexer";
 /// Before the name of an indexer's index: where it keeps what the engine has rejected.
 inline constexpr char kRejectedPrefix[] = "rejected-";
 

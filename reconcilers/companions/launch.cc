@@ -11,6 +11,19 @@ namespace {
 
 constexpr char kArchive[] = "program.tar.gz";
 
+/// The task fetches it, so it reaches no file or host that the tenant could not reach otherwise.
+constexpr char kFetchArtifact[] =
+    R"sh(curl --fail --silent --show-error --location --retry 3 --speed-time 60 --globoff \
+  --output artifact --url "$ESAAS_PARAMETER_ARTIFACT" || { echo 'ERROR: The artifact could not be fetched.' >&2; exit 1; }
+found=$(sha256sum < artifact | cut -c 1-64)
+[ "$found" = "$ESAAS_PARAMETER_ARTIFACT_SHA256" ] ||
+  { echo "ERROR: The artifact has the SHA-256 $found, not $ESAAS_PARAMETER_ARTIFACT_SHA256." >&2; exit 1; }
+)sh";
+
+constexpr char kMakeFolder[] = R"sh(mkdir -p "$ESAAS_FOLDER" && [ -w "$ESAAS_FOLDER" ] ||
+  { echo "ERROR: $ESAAS_FOLDER is not writable: mount folder_root on this agent, for task_user." >&2; exit 1; }
+)sh";
+
 std::string variable_of(std::string_view name) {
   std::string variable = "ESAAS_";
   for (const char c : name) variable += c == '.' ? '_' : static_cast<char>(std::toupper(static_cast<unsigned char>(c)));
@@ -75,6 +88,8 @@ Result<model::LaunchSpec> render_launch(const model::CompanionKind& kind, const 
       "set -e\numask 077\nPATH=\"$PATH:/usr/local/sbin:/usr/sbin:/sbin:/usr/lib/esaas-agent\"\nexport PATH\n");
   add_source(kind.source, spec);
   add_values(values, spec);
+  if (!kind.folder_root.empty()) *spec.mutable_command() += kMakeFolder;
+  if (kind.has_artifact) *spec.mutable_command() += kFetchArtifact;
   for (const model::TemplateFile& file : kind.files) {
     const auto pieces = fill_template(file.text, values);
     if (!pieces) return fail(ErrorCode::kInvalidArgument, "In " + file.name + ", " + pieces.error().detail + ".");

@@ -41,6 +41,8 @@ void add_kafka(const model::KafkaInput& input, const model::KafkaCluster& kafka,
   values["kafka.tls"] = Value::flag(kafka.uses_tls());
   values["kafka.ca"] = secret_if(!kafka.ca_file.empty(), kKafkaCaVariable);
   values["kafka.ca_file"] = Value::text(kafka.ca_file.empty() ? "" : "kafka-ca.crt");
+  values["kafka.certificate"] = secret_if(!kafka.certificate_file.empty(), kKafkaCertificateVariable);
+  values["kafka.certificate_file"] = Value::text(kafka.certificate_file.empty() ? "" : "kafka-client.pem");
   values["kafka.mechanism"] = Value::text(kafka.uses_sasl() ? kafka.sasl_mechanism : "");
   values["kafka.user"] = Value::text(kafka.sasl_username);
   values["kafka.password"] = secret_if(kafka.uses_sasl(), kKafkaPasswordVariable);
@@ -57,7 +59,7 @@ std::string parameter_value(const model::CompanionKind& kind, const model::Compa
   const auto given = std::ranges::find(companion.parameters(), name, &model::Label::key);
   if (given != companion.parameters().end()) return given->value();
   const auto known = std::ranges::find(kind.parameters, name, &model::CompanionParameter::name);
-  return known == kind.parameters.end() ? "" : known->default_value.value_or("");
+  return known == kind.parameters.end() ? "" : known->former_value.value_or(known->default_value.value_or(""));
 }
 
 Values values_of(const model::CompanionKind& kind, const Instance& instance) {
@@ -73,6 +75,8 @@ Values values_of(const model::CompanionKind& kind, const Instance& instance) {
   for (const model::CompanionParameter& parameter : kind.parameters) {
     values["parameter." + parameter.name] = Value::text(parameter_value(kind, instance.companion, parameter.name));
   }
+  values["folder"] = Value::text(instance.folder);
+  values["sibling.addresses"] = list_of(instance.upstream.siblings());
   add_upstream(instance.upstream, values);
   add_kafka(instance.companion.kafka(), instance.kafka, values);
   return values;

@@ -13,8 +13,12 @@ namespace esaas::companion {
 inline constexpr char kPasswordVariable[] = "ESAAS_PASSWORD";
 inline constexpr char kCaVariable[] = "ESAAS_CA";
 inline constexpr char kKafkaPasswordVariable[] = "ESAAS_KAFKA_PASSWORD";
+inline constexpr char kKafkaCertificateVariable[] = "ESAAS_KAFKA_CERTIFICATE";
 /// A server certificate and its key.
 inline constexpr char kServerPemVariable[] = "ESAAS_SERVER_PEM";
+
+/// The lasting folder, which confinement mounts.
+inline constexpr char kFolderVariable[] = "ESAAS_FOLDER";
 
 /// Unset unless it applies.
 Value secret_if(bool applies, const char* variable);
@@ -28,6 +32,7 @@ struct Instance {
   model::Companion companion = {};
   model::Upstream upstream = {};
   model::KafkaCluster kafka = {};
+  std::string folder = {};
 };
 
 /// The given value, else the kind's default, else nothing.

@@ -70,6 +70,8 @@ struct IndexUse {
   bool is_merging = false;
   bool is_managed = false;                      ///< by OpenSearch's index state management
   std::vector<std::string> write_aliases = {};  ///< that have it as is_write_index
+  /// When a poll last found it new, or written to. The epoch: none has since the controller started.
+  Time changed_at = {};
 };
 
 struct ShardName {

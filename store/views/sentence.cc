@@ -461,7 +461,8 @@ std::string say(const event::PoliciesChanged&) { return "The policies of the clu
 std::string say(const event::LifecycleChanged&) { return "The lifecycle rules of the cluster were changed."; }
 std::string say(const event::TransfersMeasured& e) { return state::progress_sentence(e.transfers()); }
 std::string say(const event::IndicesSpared& e) {
-  return "The lifecycle leaves the restored indices alone until " + to_rfc3339(from_us(e.until_at_us())) + ".";
+  return "The lifecycle spares indices that were restored or written to until " + to_rfc3339(from_us(e.until_at_us())) +
+         ".";
 }
 std::string say(const event::ContentChanged& e) {
   return e.adopts() ? "Definitions that are about to be replaced were saved for an undo."

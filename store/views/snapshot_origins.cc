@@ -8,7 +8,8 @@ namespace {
 
 /// The request makes what its subject names.
 bool makes(std::string_view purpose) {
-  return purpose == "take_snapshot" || purpose == "policy_take_snapshot" || purpose == "register_repository";
+  return purpose == "take_snapshot" || purpose == "policy_take_snapshot" || purpose == "policy_lifecycle_snapshot" ||
+         purpose == "register_repository";
 }
 
 }  // namespace

@@ -488,7 +488,8 @@ std::string told(const Change& change) {
   }
   std::string text = "The " + change.thing;
   if (change.size_before) return text + " becomes " + model::text_of(*change.size_before) + " again.";
-  if (change.policies_before || change.access_before || change.definition_before || change.placement_before)
+  if (change.policies_before || change.access_before || change.definition_before || change.placement_before ||
+      ((change.thing == "lifecycle" || change.thing == "content") && !change.before.empty()))
     return text + " returns to its previous value.";
   if (change.thing.starts_with("plugin ")) {
     return text + (change.plugin_before ? " is installed as it was before." : " is removed again.");

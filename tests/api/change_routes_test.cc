@@ -36,7 +36,7 @@ const Path kPaths[] = {
     {"POST", "/plugins", R"({"plugin":{"name":"icu"}})",
      R"({"install_plugin":{"plugin":{"name":"icu","uri":"","sha256":""}}})"},
     {"POST", "/repositories", R"({"repository":"r","location":"/srv/r"})",
-     R"({"register_repository":{"repository":"r","location":"/srv/r","read_only":false}})"},
+     R"({"register_repository":{"repository":"r","location":"/srv/r","read_only":false,"settings":[]}})"},
     {"POST", "/snapshots", R"({"repository":"r","snapshot":"s"})",
      R"({"take_snapshot":{"repository":"r","snapshot":"s","indices":[]}})"},
     {"DELETE", "/snapshots/r/s", "", R"({"delete_snapshot":{"repository":"r","snapshot":"s"}})"},

@@ -33,6 +33,38 @@ class DataRoutes : public testing::Test {
   std::unique_ptr<TestClient> searcher_ = api_.connect(api_.make_token(model::TOKEN_ROLE_SEARCHER, "shop"));
 };
 
+TEST_F(DataRoutes, ARuleBehindOneThatSelectsAllItsIndicesIsRefused) {
+  const std::string wide = R"({"indices":"logs-*","merge_after_s":60})";
+  const std::string narrow = R"({"indices":"logs-audit*","merge_after_s":600})";
+  const auto refused = put("lifecycle", R"({"rules":[)" + wide + "," + narrow + "]}");
+  EXPECT_EQ(refused.problem_field(), "rules[1].indices");
+  EXPECT_THAT(refused.body, HasSubstr("the one for logs-* comes first"));
+  EXPECT_EQ(put("lifecycle", R"({"rules":[)" + narrow + "," + wide + "]}").status, 202U);
+}
+
+TEST_F(DataRoutes, ASavedQueryIsCheckedBeforeItIsDeclared) {
+  const auto declare = [&](const std::string& members) {
+    return put("content", R"({"items":[{"kind":"query","name":"errors","body":{"indices":"logs-*")" + members + "}}]}");
+  };
+  EXPECT_EQ(declare("").problem_field(), "items[0].body.query");
+  EXPECT_EQ(declare(R"(,"query":"a","limit":"ten")").problem_field(), "items[0].body.limit");
+  EXPECT_EQ(declare(R"(,"query":"a","within_s":0)").problem_field(), "items[0].body.within_s");
+  EXPECT_EQ(declare(R"(,"query":"a","size":1)").problem_rule(), "query_body");
+  EXPECT_EQ(declare(R"(,"query":"level:error","limit":10)").status, 202U);
+}
+
+TEST_F(DataRoutes, ASetUpHasWhatItsEngineTakes) {
+  const std::string path = "/v1/clusters/search/indexer-setup?name=app&kafka=logs&topics=a,b&delete_after_s=86400";
+  const auto patch = admin_->request("GET", path).json().at("patch");
+  EXPECT_EQ(text_at(patch, {"content", "template/app", "template"}), "app-00*");
+  EXPECT_EQ(text_at(patch, {"companions", "app", "kafka", "topics"}), R"(["a","b"])");
+  EXPECT_EQ(number_at(patch, {"lifecycle", "app", "delete_after_s"}), 86400);
+  EXPECT_EQ(admin_->request("GET", path + "&line_format=nginx").problem_rule(), "engine_has_content");
+  EXPECT_EQ(searcher_->request("POST", "/v1/clusters/search/topic-sample?kafka=other&topics=a").problem_rule(),
+            "known_kafka");
+  EXPECT_EQ(admin_->request("GET", "/v1/clusters/search/indexers").body.substr(0, 11), R"({"items":[])");
+}
+
 TEST_F(DataRoutes, RulesThatCannotWorkAreRefusedByTheirField) {
   for (const auto& [rule, field] :
        std::map<std::string, std::string>{{R"("delete_after_s":86400)", "confirm"},
@@ -112,6 +144,12 @@ TEST_F(DataRoutes, ASearchHasAHistogramWithoutGapsAndTheValuesOfItsFields) {
   EXPECT_EQ(number_at(buckets[59], {"count"}), 1);
   EXPECT_EQ(string_at(item_at(json_at(found, {"items"}), 0), {"fields", "http.status"}), "500");
   EXPECT_EQ(string_at(item_at(json_at(found, {"fields"}), 1), {"name"}), "http.status");
+}
+
+TEST_F(DataRoutes, ASearchThatFindsNothingIsCheckedStrictly) {
+  api_.front.engine_answer.body = R"({"hits":{"total":0,"hits":[]}})";
+  EXPECT_FALSE(search(R"({"query":"response:5*"})").json().contains("failure"));
+  EXPECT_THAT(api_.front.engine_read.body, HasSubstr(R"("lenient":false)"));
 }
 
 TEST_F(DataRoutes, AReadIsAuditedOnceAMinuteWithoutItsQuery) {

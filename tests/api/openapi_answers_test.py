@@ -24,7 +24,8 @@ EXAMPLE_MAX = 1500  # characters: of those that are no longer than this the one 
 ITEMS_MAX = 8  # of a list of plain values in an example of an answer
 # Their answers are not held against the description.
 NEED_MORE_THAN_THESE_TESTS = {
-    "controller",  # Kafka
+    "controller", "sample_topic", "topic_sample", "topic_sample.items", "offset_counts",  # Kafka
+    "indexers.items", "indexers.items.partitions", "indexers.items.partitions.losses",
     "start_single_sign_on", "finish_single_sign_on",  # a provider
     "cluster_security.users", "get_task_secrets",  # an engine with security
     "declare_agent_lost", "declare_node_lost", "restore_kept",  # a machine that goes away

@@ -108,7 +108,8 @@ TEST(Companions, AreStartedAsTheConfigurationSays) {
                             .sha256 = std::string(64, 'a'),
                             .directory = "kibana",
                             .node = "node/bin/node",
-                            .elasticsearch = "5.6.16"});
+                            .elasticsearch = "5.6.16",
+                            .image = ""});
   const auto settings = host_config_of(config, {}, "test").controller.settings;
   EXPECT_EQ(settings.haproxy.program, "/opt/haproxy");
   EXPECT_TRUE(settings.haproxy.controller_certificate.empty()) << "that is a secret's";

@@ -2,6 +2,7 @@
 
 #include "core/state/following.h"
 #include "core/gate/gate.h"
+#include "core/model/companion_kind.h"
 #include "reconcilers/clusters/following/stale_receipts.h"
 #include "reconcilers/engines/copy/index_names.h"
 #include "tests/core/following_fixture.h"
@@ -21,6 +22,34 @@ TEST_F(FollowingTest, ASwitchReversesTheDirection) {
   EXPECT_TRUE(story_.cluster().following().blocked().empty());
   EXPECT_EQ(answer({}, "search"), model::COPY_STAGE_FOLLOWING);
   EXPECT_EQ(story_.refusal(on("next", R"({"delete":{"confirm":"next"}})")).rule, "fits_following");
+}
+
+TEST_F(FollowingTest, AReleaseMovesTheConsumersOfKafkaAsTheyAre) {
+  model::CompanionCatalogue catalogue{.kinds = {{.name = "reader", .consumes_kafka = true}, {.name = "exporter"}},
+                                      .kafkas = {{.name = "logs", .tenants = {"*"}}}};
+  story_.companions = &catalogue;
+  const auto set = [&](const std::string& cluster, const std::string& members) {
+    story_.accept(on(cluster, R"({"set_companion":{)" + members + "}}"));
+    story_.finish_active(cluster);
+  };
+  const std::string reader = R"("kind":"reader","kafka":{"name":"logs","topics":["a"]})";
+  set("next", R"("name":"moves","count":2,)" + reader);
+  set("next", R"("name":"stays","kind":"exporter")");
+  for (const char* cluster : {"search", "next"}) set(cluster, R"("name":"taken",)" + reader);
+  catalogue.kinds[0].parameters.push_back({.name = "mode", .default_value = "new", .former_value = "old"});
+  story_.accept(on("next", R"({"copy":{"source":"search","standby":true}})"));
+  EXPECT_EQ(answer({}), model::COPY_STAGE_FOLLOWING);
+
+  story_.accept(on("next", R"({"release":{"confirm":"next"}})"));
+  const auto count = [&](const char* cluster, const char* name) {
+    const model::NodeGroup* group = state::find_group(story_.cluster(cluster).spec(), name);
+    return group == nullptr ? 0 : group->count();
+  };
+  EXPECT_EQ(std::tuple(count("next", "moves"), count("next", "stays"), count("next", "taken")), std::tuple(0, 1, 1));
+  ASSERT_EQ(std::tuple(count("search", "moves"), count("search", "stays")), std::tuple(2, 0));
+  const model::Companion& moved = state::find_group(story_.cluster().spec(), "moves")->companion();
+  EXPECT_EQ(moved.kafka().group(), "esaas.shop.next.moves");
+  EXPECT_EQ(moved.parameters(0).value(), "old");
 }
 
 TEST_F(FollowingTest, ABlockThatDoesNotHoldEndsTheLastPass) {

@@ -24,9 +24,13 @@ std::uint64_t Story::fold(event::Event event) {
 }
 
 Result<std::vector<event::Event>> Story::when(const command::Command& command) const {
-  return command::decide(
-      state, command,
-      {.now = now, .caller = caller, .next_seq = state.seq() + 1, .remotes = &remotes, .platforms = &platforms});
+  return command::decide(state, command,
+                         {.now = now,
+                          .caller = caller,
+                          .next_seq = state.seq() + 1,
+                          .companions = companions,
+                          .remotes = &remotes,
+                          .platforms = &platforms});
 }
 
 std::vector<std::string> Story::accept(const command::Command& command) {

@@ -24,6 +24,7 @@ struct Story {
   command::Caller caller = {"tok-root", "", model::TOKEN_ROLE_ADMIN, "127.0.0.1:5000"};
   std::vector<model::RemoteCluster> remotes = {};
   model::Platforms platforms = {};
+  const model::CompanionCatalogue* companions = nullptr;
 
   /// Stamps and folds one event; answers its seq.
   std::uint64_t fold(event::Event event);

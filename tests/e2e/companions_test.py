@@ -196,7 +196,7 @@ class Companions(ClusterStory):
         assert not self.esaas.companions(EXPORTER) + self.esaas.companions("python3")
 
     def following(self):
-        """An indexer follows the address to a copy, and outlives the release of its own cluster's nodes."""
+        """An indexer follows the address to a copy, and moves there when its own cluster is released."""
         kafka = self.begin_with_kafka()
         self.set_indexer("--parameter", "rate=50")
         kafka.produce("app", numbered(100))
@@ -209,6 +209,8 @@ class Companions(ClusterStory):
         self.wait_count(1500)
         self.report("no message was lost in the switch")
         self.do("release", "--confirm", self.name)
+        self.do("delete", "--confirm", self.name)
+        self.name = copy.name
         self.do("scale", "2", "--group", "indexer")
         kafka.produce("app", numbered(100, 1500))
         self.wait_count(1600)

@@ -121,6 +121,8 @@ def main():
     version = named(sys.argv[2])
     with installed(sys.argv[1], "127.0.87.11" if version.startswith("2.") else "127.0.87.21", version) as esaas:
         a, b = pair(esaas, version, version)
+        if version.startswith("8."):  # it refuses legacy templates beside this one
+            a.ask("/_index_template/all", {"index_patterns": ["*"], "priority": 7}, "PUT")
         for step in (direct_writer, without_direct_clients, late_writer):
             step(a, b)
 

@@ -229,10 +229,13 @@ repository_root = "{self.repositories}"
         return self.send("GET", path)
 
     def send(self, method, path, body=None):
+        return json.loads(self.read(path, method, body))
+
+    def read(self, path, method="GET", body=None):
         headers = {"Authorization": "Bearer " + (self.data / "admin-token").read_text().strip(), "Content-Type": "application/json"}
         request = urllib.request.Request(f"http://127.0.0.1:{self.port}{path}", body and json.dumps(body).encode(), headers, method=method)
         with urllib.request.urlopen(request, timeout=30 * self.patience) as answer:
-            return json.loads(answer.read())
+            return answer.read()
 
     def cluster(self, name):
         """Stories ask this five times a second, which as a command would cost more processor time than their engines."""

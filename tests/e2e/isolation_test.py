@@ -34,7 +34,10 @@ class Story:
 
     def tell(self):
         esaas = self.esaas
-        offer_probing_companion(esaas)
+        self.jobs = esaas.root / "jobs"
+        (self.jobs / "b").mkdir(parents=True)
+        self.jobs.chmod(0o777)
+        offer_probing_companion(esaas, folder_root=self.jobs)
         self.gateway = self.stack.enter_context(contextlib.closing(Gateway(esaas, "127.0.67.2")))
         esaas.start()
         for tenant in ("a", "b"):
@@ -73,7 +76,7 @@ class Story:
         node = next(iter(self.b.ask("/_nodes/settings")["nodes"].values()))
         paths = node["settings"]["path"]
         pid = next(pid for pid in self.java_processes() if paths["logs"].encode() in pathlib.Path(f"/proc/{pid}/cmdline").read_bytes())
-        folders = (paths["data"], pathlib.Path(paths["logs"]).parent, self.esaas.repositories / "b", self.esaas.data)
+        folders = (paths["data"], pathlib.Path(paths["logs"]).parent, self.esaas.repositories / "b", self.jobs / "b", self.esaas.data)
         self.markers = markers_in(folders, os.stat(paths["logs"]))
         attempts = attempts_on(self.markers, pid, self.esaas.server.pid)
         attempts += [f"connect:{node['http_address']}", f"connect:{node['transport_address']}"]

@@ -1,23 +1,12 @@
 """kafka_lag_test.py ESAAS READ_LAG: the lag reader against a real Kafka, over TLS with a password."""
 
 import signal
-import socket
-import struct
 import subprocess
 import sys
 import tempfile
 import time
 
 from indexing import KAFKA_PASSWORD, numbered, running_kafka
-
-
-def delete_records(kafka, topic, partition, before):
-    """DeleteRecords, version 0: the broker's jars lack the tool for it."""
-    header = struct.pack(">hhih", 21, 0, 1, 0)
-    request = header + struct.pack(f">ih{len(topic)}siiqi", 1, len(topic), topic, 1, partition, before, 10_000)
-    with socket.create_connection(("127.0.0.1", kafka.broker.port), timeout=20) as connection:
-        connection.sendall(struct.pack(">i", len(request)) + request)
-        connection.recv(1024)
 
 
 def check_offsets(kafka, read, eventually):
@@ -28,7 +17,7 @@ def check_offsets(kafka, read, eventually):
     assert read() == "lag 200 end 200 committed 0 partitions 3", "a group without commits"
     kafka.groups("--group", "one", "--topic", "app:0,1", "--reset-offsets", "--to-offset", 30, "--execute")
     assert read() == "lag 140 end 200 committed 60 partitions 3" and kafka.lag("one") == 140
-    delete_records(kafka, b"app", partition=0, before=80)
+    kafka.delete_records("app", partition=0, before=80)
     assert read() == "lag 90 end 200 committed 110 partitions 3", "a commit below the log's start"
     assert read("logs two app app none") == "lag 120 end 200 committed 80 partitions 3 unknown none"
     assert kafka.groups("--list").split() == ["one"], "it joins no group"

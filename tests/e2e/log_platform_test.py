@@ -80,6 +80,8 @@ class Platform(LogStory):
 
     def live(self, kafka, lines):
         kafka.create_topic("app", 4)
+        kafka.create_topic("web", 1)
+        kafka.produce("web", ['203.0.113.9 - - [15/Jan/2026:17:00:00 +0800] "GET /orders HTTP/1.1" 502 157 "-" "curl/8.5.0"'])
         self.begin(3, "--warm", "1", tables=[kafka.table("logs")])
         assert self.authority
         self.declare(stream_template("logs", number_of_shards=2, number_of_replicas=1, refresh_interval="5s"))

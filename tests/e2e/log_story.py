@@ -7,6 +7,7 @@ from cluster_story import ClusterStory
 from documents import ask
 from indexing import configure
 
+QUICK_SAMPLES = "[monitoring]\ninterval_s = 2\n"
 LEVELS = ("info", "info", "info", "warn", "debug")
 
 
@@ -60,6 +61,27 @@ class LogStory(ClusterStory):
     def set_indexer(self, name, topic, *words, kind="indexer"):
         self.do("companion set", name, "--kind", kind, "--kafka", "logs", "--topic", topic, *words)
 
+    def account(self, name):
+        return next(one for one in self.esaas.get(f"/v1/clusters/{self.name}/indexers")["items"] if one["name"] == name)
+
+    def wait_counts(self, name, timeout=120, **counts):
+        """Until the indexer has nothing more to do, and its account has these sums."""
+        def has_them():
+            shown = self.account(name)
+            return shown["status"] == "reading" and {"waiting": 0, **counts}.items() <= shown["counts"].items()
+        try:
+            self.esaas.wait(f"{name} has {counts}", has_them, timeout)
+        except AssertionError:
+            logs = (self.esaas.run("cluster", "logs", self.name, node, check=False) for node in self.esaas.nodes(self.name) if name in node)
+            print(self.account(name), *(log.stdout for log in logs))
+            raise
+
+    def conditions(self):
+        return {one["type"]: one["message"] for one in self.esaas.get(f"/v1/conditions?cluster={self.name}")["items"]}
+
+    def wait_condition(self, kind, words=""):
+        self.esaas.wait(f"the condition {kind}", lambda: any(words in said for one, said in self.conditions().items() if one == kind))
+
     def indices(self):
         path = "/_cat/indices?format=json&h=index"
         try:
@@ -87,4 +109,4 @@ class LogStory(ClusterStory):
             assert [one["doc_count"] for one in found] == [1] * min(50_000, count - first), f"from line {first} on"
 
     def as_searcher(self, verb, *words, check=True):
-        return self.esaas.run("cluster", verb, self.name, *words, token_file=self.searcher, check=check)
+        return self.esaas.run("cluster", *verb.split(), self.name, *words, token_file=self.searcher, check=check)

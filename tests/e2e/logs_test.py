@@ -115,6 +115,12 @@ class Logs(LogStory):
         self.register("archive")
         expiry = ("audit*", "--delete-after", "30d", "--snapshot-to", "archive")
         assert "confirm" in self.do("lifecycle set", *expiry, check=False).stderr
+        self.rule(*expiry)
+        self.wait_condition("policy_violated", f"are spared for now: {old}")
+        assert old in self.indices()
+        assert "would never apply" in self.do("lifecycle set", "audit-long", "--delete-after", "365d", check=False).stderr
+        self.rule("audit-long", "--delete-after", "365d", "--before", "audit*")
+        expiry += ("--spare-for", "0s")
         preview = self.esaas.run("cluster", "lifecycle", "set", self.name, *expiry, "--confirm", self.name, "--dry-run").stdout
         print(preview)
         assert old in preview and young not in preview, preview
@@ -126,6 +132,9 @@ class Logs(LogStory):
         shown = self.esaas.run("cluster", "lifecycle", "show", self.name).stdout
         print(shown)
         assert "it was restored" in shown and "has no date in its name" in shown and self.count(old) == 1
+        assert re.search(r"rejected-logs .* no rule selects it", shown), shown
+        self.do("snapshot restore", "archive", snapshot["snapshot"], old, "--prefix", "back-")
+        assert self.count("back-" + old) == 1
         self.report("an old index is snapshotted and deleted, and spared once it is restored")
 
     def search(self):

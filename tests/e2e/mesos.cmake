@@ -15,6 +15,8 @@ story(real_mesos_own_containerizer mesos containers mesos)
 set(large --cpus 4 --mem-mib 2048 --disk-mib 4096)
 story_on_mesos(task_logs mesos task_logs LAB --agents 2 ${large} --first-agent-address 127.0.9.161)
 story_on_mesos(versions_7.17.28 mesos versions WITH 7.17.28 LAB --agents 4 ${large} --first-agent-address 127.0.9.141)
+story_on_mesos(flink_job mesos stream_jobs WITH flink
+  LAB --agents 3 --cpus 4 --mem-mib 4096 --disk-mib 16384 --first-agent-address 127.0.147.1)
 story_on_mesos(console console console WITH ${clock} node_logs en LAB --agents 1 ${large} --first-agent-address 127.0.78.21)
 
 # Agents of a real Mesos lend nothing without an estimator: the node makes do with what is ordinary.

@@ -32,12 +32,16 @@ class NodeFiles(LogStory):
     def files(self):
         self.synonyms("tv, television\n")
         self.learn_addresses()
+        places = ["/_template"]
+        if self.esaas.version.startswith("8"):  # it refuses legacy templates beside this one
+            self.ask("/_index_template/all", {"index_patterns": ["*"], "priority": 7}, "PUT")
+            places.append("/_component_template")
         attempts = self.attempts()
         changed = self.synonyms("tv, telly\n")
         assert set(self.on_nodes("words.txt")) == {"tv, telly\n"} and set(self.on_nodes("large.txt")) == {"词典\n" * 25_000}
         self.esaas.run("undo", re.search(r"op-\d+", changed.stdout)[0], "--wait")
         assert set(self.on_nodes("words.txt")) == {"tv, television\n"} and self.attempts() == attempts
-        self.esaas.wait("the parcels are gone", lambda: "esaas-files" not in str(self.ask("/_template")))
+        self.esaas.wait("the parcels are gone", lambda: "esaas-files" not in str([self.ask(place) for place in places]))
         self.report("files reach the running nodes, and an undo takes them back")
 
     def create_goods(self, words):

@@ -8,7 +8,7 @@ from pathlib import Path
 COMPANION = """
 [[companion]]
 name = "probe"
-{image}
+{keys}
 access = "none"
 ready_after_s = 1
 command = '''
@@ -31,9 +31,10 @@ pattern = ".*"
 """
 
 
-def offer_probing_companion(esaas, image=None):
+def offer_probing_companion(esaas, image=None, folder_root=None):
     with (esaas.root / "esaas.toml").open("a") as config:
-        config.write(COMPANION.format(image=f'image = "{image}"' if image else ""))
+        config.write(COMPANION.format(keys="\n".join(f'{key} = "{value}"' for key, value in (("image", image), ("folder_root", folder_root))
+                                                     if value)))
 
 
 def markers_in(folders, owner):

@@ -56,7 +56,8 @@ def rules(_work):
         assert rule["labels"]["severity"] in ("critical", "warning"), rule
         assert rule["annotations"]["summary"], rule
         is_about_a_cluster = re.search(r"esaas_cluster_(?!info)", rule["expr"])
-        assert not is_about_a_cluster or "esaas_cluster_serving == 1" in rule["expr"], rule
+        gate = "esaas_cluster_kafka_reading" if "kafka_" in rule["expr"] else "esaas_cluster_serving"  # consumers outlive a release
+        assert not is_about_a_cluster or f"{gate} == 1" in rule["expr"], rule
     expect_documented(rule["expr"] for rule in alerts)
     expect_known_types(path.read_text())
     run("promtool", "check", "rules", "--lint-fatal", path)

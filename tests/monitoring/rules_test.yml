@@ -8,6 +8,9 @@ tests:
       - &bad {series: 'esaas_cluster_serving{cluster="bad",tenant="t"}', values: 1x90}
       - &good {series: 'esaas_cluster_serving{cluster="good",tenant="t"}', values: 1x90}
       - &off {series: 'esaas_cluster_serving{cluster="off",tenant="t"}', values: 0x90}
+      - &bad_reads {series: 'esaas_cluster_kafka_reading{cluster="bad",tenant="t",group="indexer"}', values: 1x90}
+      - &good_reads {series: 'esaas_cluster_kafka_reading{cluster="good",tenant="t",group="indexer"}', values: 1x90}
+      - &off_reads {series: 'esaas_cluster_kafka_reading{cluster="off",tenant="t",group="indexer"}', values: 0x90}
       - {series: 'esaas_cluster_kafka_lag_messages{cluster="bad",tenant="t",group="indexer"}', values: 25000x90}
       - {series: 'esaas_cluster_kafka_lag_messages{cluster="good",tenant="t",group="indexer"}', values: 10000x90}
       - {series: 'esaas_cluster_kafka_lag_messages{cluster="off",tenant="t",group="indexer"}', values: 25000x90}
@@ -21,9 +24,9 @@ tests:
 
   - interval: 1m
     input_series:
-      - *bad
-      - *good
-      - *off
+      - *bad_reads
+      - *good_reads
+      - *off_reads
       - {series: 'esaas_cluster_kafka_up{cluster="bad",tenant="t",group="indexer"}', values: 0x90}
       - {series: 'esaas_cluster_kafka_up{cluster="good",tenant="t",group="indexer"}', values: 1x90}
       - {series: 'esaas_cluster_kafka_up{cluster="off",tenant="t",group="indexer"}', values: 0x90}
@@ -107,9 +110,9 @@ tests:
 
   - interval: 1m
     input_series:
-      - *bad
-      - *good
-      - *off
+      - *bad_reads
+      - *good_reads
+      - *off_reads
       - {series: 'esaas_cluster_kafka_lag_messages{cluster="bad",tenant="t",group="indexer"}', values: 40x90}
       - {series: 'esaas_cluster_kafka_lag_messages{cluster="good",tenant="t",group="indexer"}', values: 40x90}
       - {series: 'esaas_cluster_kafka_lag_messages{cluster="off",tenant="t",group="indexer"}', values: 40x90}
@@ -742,3 +745,38 @@ tests:
             exp_annotations: {summary: 'The condition backup_failed has lasted for 10 minutes.'}
       - {alertname: EsaasServiceNeedsAttention, eval_time: 90m, exp_alerts: []}
       - {alertname: EsaasHeldTooLong, eval_time: 90m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
+      - *bad
+      - *bad_reads
+      - {series: 'esaas_cluster_conditions{cluster="bad",tenant="t",type="messages_lost",severity="warning"}', values: _x4 1x20}
+      - {series: 'esaas_cluster_conditions{cluster="bad",tenant="t",type="messages_rejected",severity="warning"}', values: _x4 1x20}
+      - {series: 'esaas_cluster_conditions{cluster="bad",tenant="t",type="indexer_stalled",severity="warning"}', values: 1x25}
+      - {series: 'esaas_cluster_query_matches{cluster="bad",tenant="t",query="errors"}', values: 10x4 11x20}
+      - {series: 'esaas_cluster_query_limit{cluster="bad",tenant="t",query="errors"}', values: 10x25}
+    alert_rule_test:
+      - alertname: EsaasMessagesLost
+        eval_time: 20m
+        exp_alerts:
+          - exp_labels: {severity: critical, cluster: bad, tenant: t, type: messages_lost}
+            exp_annotations: {summary: 'Kafka has dropped messages that an indexer had not read.'}
+      - {alertname: EsaasMessagesLost, eval_time: 1m, exp_alerts: []}
+      - alertname: EsaasMessagesRejected
+        eval_time: 20m
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster: bad, tenant: t, type: messages_rejected}
+            exp_annotations: {summary: 'An indexer has rejected messages.'}
+      - {alertname: EsaasMessagesRejected, eval_time: 1m, exp_alerts: []}
+      - alertname: EsaasIndexerStalled
+        eval_time: 20m
+        exp_alerts:
+          - exp_labels: {severity: critical, cluster: bad, tenant: t, type: indexer_stalled}
+            exp_annotations: {summary: 'An indexer has been stalled for 5 minutes.'}
+      - {alertname: EsaasIndexerStalled, eval_time: 1m, exp_alerts: []}
+      - alertname: EsaasQueryAboveLimit
+        eval_time: 20m
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster: bad, tenant: t, query: errors}
+            exp_annotations: {summary: 'The query errors matches 11 recent documents.'}
+      - {alertname: EsaasQueryAboveLimit, eval_time: 1m, exp_alerts: []}

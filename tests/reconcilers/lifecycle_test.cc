@@ -6,6 +6,7 @@
 #include "reconcilers/clusters/policies/index_series.h"
 #include "reconcilers/clusters/policies/lifecycle_stages.h"
 #include "reconcilers/clusters/policies/policy_lifecycle.h"
+#include "reconcilers/runtime/clients/index_changes.h"
 #include "tests/reconcilers/side_scene.h"
 
 namespace esaas::test {
@@ -74,12 +75,60 @@ class LifecycleRules : public testing::Test {
 
 TEST_F(LifecycleRules, DeleteADatedIndexByItsNameWithAWarrant) {
   keep_days(30);
-  const std::string old = index(dated(32), 0).name;
+  const std::string old = index(dated(32), 2).name;
   index(dated(30));
   index("other-2001.01.01");
   index("logs-keys");
   ASSERT_THAT(requests(), ElementsAre("DELETE /" + old));
   EXPECT_THAT(side_.intended().front().DebugString(), HasSubstr("keeps indices for 30"));
+}
+
+TEST_F(LifecycleRules, SpareAnOldNameThatWasJustCreated) {
+  keep_days(30);
+  const std::string fresh = index(dated(365), 0).name;
+  EXPECT_THAT(requests(), IsEmpty());
+  side_.scene.now += days{1};
+  EXPECT_THAT(requests(), ElementsAre("DELETE /" + fresh));
+}
+
+TEST_F(LifecycleRules, SpareWhatWasWrittenLateAlsoAfterThePollsHaveForgottenIt) {
+  keep_days(30);
+  const std::string old = index(dated(40)).name;
+  seen().uses[old].changed_at = side_.scene.now;
+  EXPECT_THAT(requests(), IsEmpty());
+  seen().uses[old].changed_at = {};
+  EXPECT_THAT(requests(), IsEmpty());
+  side_.scene.now += days{1};
+  EXPECT_THAT(requests(), ElementsAre("DELETE /" + old));
+}
+
+TEST_F(LifecycleRules, DeleteNoRealDayForAnIndexOfTheFuture) {
+  rule().set_total_mib(5);
+  for (const int days_ago : {4, 3, 2}) index(dated(days_ago));
+  index(dated(-300), 0, 100);
+  EXPECT_THAT(requests(), IsEmpty());
+}
+
+TEST(IndexChanges, AreArrivalsAndWritesAfterTheFirstPoll) {
+  es::IndexChanges changes;
+  reconcile::Observation seen;
+  seen.asked.uses_in = "2.3.3";
+  const auto poll = [&](const std::map<std::string, std::uint64_t>& writes) {
+    seen.observed_at += std::chrono::seconds{30};
+    seen.indices.clear();
+    for (const auto& [name, count] : writes) {
+      seen.indices.emplace_back().name = name;
+      seen.uses[name] = {.writes = count};
+    }
+    changes.note(seen);
+    std::string changed;
+    for (const auto& [name, use] : seen.uses) changed += use.changed_at == seen.observed_at ? name : "";
+    return changed;
+  };
+  EXPECT_EQ(poll({{"a", 5}, {"b", 5}}), "");
+  EXPECT_EQ(poll({{"a", 6}, {"b", 0}, {"c", 0}}), "ac") << "a shard that restarts counts from 0";
+  EXPECT_EQ(poll({{"a", 6}, {"b", 1}, {"c", 0}}), "b");
+  EXPECT_NE(seen.uses["a"].changed_at, Time{});
 }
 
 TEST_F(LifecycleRules, GoByTheEarlierOfTwoClocks) {

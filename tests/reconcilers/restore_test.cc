@@ -109,6 +109,27 @@ std::string outcome_of(const std::string& asked, int more_patterns = 0) {
   return side.outcome();
 }
 
+TEST(Restore, WithAPrefixIsFollowedUnderTheNewNames) {
+  SideScene side;
+  model::Request request = restore_from_shared("logs");
+  request.mutable_restore_snapshot()->set_prefix("old-");
+  side.start(request);
+  side.reconcile();
+  EXPECT_THAT(side.lines(), ::testing::ElementsAre(::testing::HasSubstr(R"("old-$1","include_aliases":false)")));
+  side.answer(true);
+  reconcile::Observation& seen = side.scene.observation;
+  side.index(".ds-logs-000001", 0).aliases = {"logs"};
+  side.index(".ds-old-logs-000001", 0).aliases = {"old-logs"};
+  seen.shards = {{".ds-logs-000001", 0, true, reconcile::ShardState::kStarted, "data-0", ""},
+                 {".ds-old-logs-000001", 0, true, reconcile::ShardState::kInitializing, "data-0", ""}};
+  for (const bool is_started : {false, true}) {
+    if (is_started) seen.shards.back().state = reconcile::ShardState::kStarted;
+    side.look();
+    side.reconcile();
+    EXPECT_EQ(side.outcome().starts_with("succeeded"), is_started) << side.outcome();
+  }
+}
+
 TEST(Restore, FindsADataStreamByItsName) {
   EXPECT_EQ(outcome_of("logs"), "succeeded: shared/s1 is restored: 1 primary shard is started.");
 }

@@ -2,6 +2,7 @@
 
 #include <ranges>
 
+#include "core/state/contents.h"
 #include "core/state/evolve_elasticsearch.h"
 #include "core/state/security.h"
 
@@ -44,10 +45,10 @@ reconcile::Input SideScene::input() const {
 
 bool SideScene::fold(event::Event event) {
   const bool is_of_the_active = !scene.operation.id().empty() && event.operation_id().empty();
-  const bool is_ours = event.has_elasticsearch_request_intended() || event.has_policy_run_began() ||
-                       event.has_policy_run_finished() || event.has_operation_finished() ||
-                       event.has_operation_step_changed() || event.has_cluster_user_changed() ||
-                       (event.has_elasticsearch_request_answered() && !event.operation_id().empty());
+  const bool is_ours =
+      event.has_elasticsearch_request_intended() || event.has_policy_run_began() || event.has_policy_run_finished() ||
+      event.has_operation_finished() || event.has_operation_step_changed() || event.has_cluster_user_changed() ||
+      event.has_indices_spared() || (event.has_elasticsearch_request_answered() && !event.operation_id().empty());
   if (!is_ours || is_of_the_active) return false;
   event.set_seq(seq_++);
   event.set_time_at_us(to_us(scene.now));
@@ -58,6 +59,7 @@ bool SideScene::fold(event::Event event) {
   if (event.has_elasticsearch_request_answered())
     state::apply(scene.cluster, event.elasticsearch_request_answered(), event);
   if (event.has_cluster_user_changed()) state::apply(scene.cluster, event.cluster_user_changed(), event);
+  if (event.has_indices_spared()) state::apply(scene.cluster, event.indices_spared(), event);
   if (event.has_policy_run_began()) state::apply(scene.cluster, event.policy_run_began(), event);
   if (event.has_policy_run_finished()) state::apply(scene.cluster, event.policy_run_finished(), event);
   for (const auto& operation : operations_) {

@@ -20,7 +20,8 @@ Result<CompanionLaunch> parse_companion_launch(std::map<std::string, std::string
                          .mode = environment["ESAAS_PARAMETER_MODE"],
                          .addresses = {},
                          .authority = environment[companion::kCaVariable],
-                         .consumes_kafka = !environment["ESAAS_KAFKA_TOPICS"].empty()};
+                         .consumes_kafka = !environment["ESAAS_KAFKA_TOPICS"].empty(),
+                         .siblings = environment["ESAAS_SIBLING_ADDRESSES"]};
   for (const auto address : environment["ESAAS_ADDRESSES"] | std::views::split(','))
     launch.addresses.emplace_back(address.begin(), address.end());
   return launch;

@@ -24,6 +24,7 @@ struct CompanionLaunch {
   std::vector<std::string> addresses;  ///< of data nodes
   std::string authority;               ///< that it trusts; empty: it speaks plain HTTP
   bool consumes_kafka = false;
+  std::string siblings;  ///< HOST:PORT of each, with commas
 };
 
 /// kInvalidArgument: it lacks an address, or a secret that a secured cluster needs.

@@ -301,6 +301,13 @@ bool is_ever_true(const std::string& log, bool (*property)(const state::Cluster&
   return false;
 }
 
+TEST(OldLogs, KeepTheSiblingsOfWorkers) {
+  EXPECT_TRUE(is_ever_true("format-1-logs/stream-job", [](const state::Cluster& cluster) {
+    return std::ranges::any_of(
+        cluster.nodes(), [](const state::Node& node) { return !node.task().inputs().upstream().siblings().empty(); });
+  }));
+}
+
 TEST(OldLogs, KeepLostMetadataAndRefusedSettings) {
   EXPECT_TRUE(is_ever_true("format-1-timers/lost-master",
                            [](const state::Cluster& cluster) { return cluster.has_metadata_lost_seq(); }));

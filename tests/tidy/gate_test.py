@@ -65,7 +65,7 @@ EFFECTS = [
         COPY + "definitions.cc": (2, "aliases of the follower; the copier's own template"),
         COPY + "documents.cc": (1, "a scroll"),
         COPY + "lost_writes.cc": (2, "the copier's own index of digests, of both clusters, after the rescue"),
-        COPY + "markers.cc": (1, "the copier's own template"),
+        COPY + "markers.cc": (2, "the copier's own template, of either kind"),
         COPY + "receipts.cc": (1, "drop_index, which takes a Permit"),
         COPY + "streams.cc": (1, "the copier's own template"),
         COPY + "templates.cc": (1, "a copied template, pipeline or script that the source has deleted"),

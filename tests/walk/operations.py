@@ -184,6 +184,29 @@ def content(world, service, dice):
     world.change("content set", some_cluster(world, service, dice), "--file", file)
 
 
+JOB_KINDS = """
+[[companion]]
+name = "job"
+command = "exec sleep infinity"
+parameters = [{name = "label"}]
+[[companion]]
+name = "worker"
+command = "exec sleep infinity"
+sibling = "job"
+"""
+
+
+def job(world, service, dice):
+    """A job and then its workers come, change or go."""
+    cluster = some_cluster(world, service, dice)
+    if dice.random() < 0.25:
+        world.change("companion remove", cluster, "workers" if count_of(cluster, "workers") else "job")
+    elif count_of(cluster, "job") and not count_of(cluster, "workers"):
+        world.change("companion set", cluster, "workers", "--kind", "worker", "--count", 2, "--parameter", "sibling=job")
+    else:
+        world.change("companion set", cluster, "job", "--kind", "job", "--parameter", f"label={next(world.numbers)}")
+
+
 def limit(world, service, dice):
     world.change("limit", some_cluster(world, service, dice), *dice.choice([("--remove",), ("--rate", 5000, "--concurrent", 100)]))
 

@@ -19,7 +19,7 @@ STEPS = {
     operations.groups: 2, operations.constrain: 1.5, operations.redefine: 1.5,
     operations.label: 1, operations.settings: 3, operations.replicas: 4, operations.index_settings: 2,
     operations.close_index: 2, operations.open_indices: 3, operations.policies: 3,
-    operations.lifecycle: 3, operations.content: 3, operations.limit: 1.5,
+    operations.lifecycle: 3, operations.content: 3, operations.job: 3, operations.limit: 1.5,
     operations.register_repository: 2, operations.take_snapshot: 5, operations.delete_snapshot: 2,
     operations.restore_snapshot: 12, operations.restore_over_open_index: 1,
     operations.create_spare: 8, operations.copy: 20, operations.switch: 8, operations.force_switch: 5, operations.limit_copy: 1, operations.release: 1.5,

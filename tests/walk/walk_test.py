@@ -20,6 +20,7 @@ from gateway import Gateway  # noqa: E402
 from installation import UNCONFINED, Installation, can_confine, skip  # noqa: E402
 from journal import Journal  # noqa: E402
 from mesos_lab import AgentSpec, MesosLab, Unavailable, make_file_system  # noqa: E402
+from operations import JOB_KINDS  # noqa: E402
 from service import DOUBLE, SINGLE, Service  # noqa: E402
 from settling import Settling  # noqa: E402
 from steps import take_step  # noqa: E402
@@ -152,6 +153,8 @@ def keep_evidence(world):
 
 
 def run(world, options):
+    with open(world.esaas.root / "esaas.toml", "a") as config:
+        config.write(JOB_KINDS)
     try:
         begin(world, options.nodes)
         walk(world, options)

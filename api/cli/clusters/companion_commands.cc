@@ -240,6 +240,7 @@ void add_companion_commands(CLI::App& cluster, Session& session, Action& action)
   add_limit_command(cluster, session, action);
   add_kibana(cluster, session, action);
   add_companion(cluster, session, action);
+  add_indexer_commands(cluster, session, action);
 }
 
 }  // namespace esaas::api::cli

@@ -2,6 +2,7 @@
 
 #include <boost/json/array.hpp>
 
+#include <algorithm>
 #include <iostream>
 
 #include "api/cli/clusters/patch.h"
@@ -46,6 +47,12 @@ Result<int> set_rule(const Session& session, Patch& patch) {
   ESAAS_TRY(const auto now, read_for_change(session, cluster_path(patch.cluster, "/definition"), patch.change));
   json::array order = array_at(now, {"lifecycle_order"});
   if (json_at(now, {"lifecycle", patch.name}).is_null()) order.emplace_back(patch.name);
+  if (const json::value other = patch.take("before"); !other.is_null()) {
+    if (std::ranges::count(order, other) == 0 || text_at(other) == patch.name)
+      return fail(ErrorCode::kInvalidArgument, "the cluster has no other rule for " + text_at(other), "before");
+    order.erase(std::ranges::find(order, json::value(patch.name)));
+    order.insert(std::ranges::find(order, other), json::value(patch.name));
+  }
   if (!patch.merges) patch.values = definition::replacing(*model::LifecycleRule::descriptor(), patch.values);
   return run_patch(session, patch, {},
                    json::object{{"lifecycle", {{patch.name, patch.values}}}, {"lifecycle_order", std::move(order)}});
@@ -64,6 +71,8 @@ void add_rule_options(const PatchCommand& set) {
   set.amount("--delete-after", "delete_after_s", "Delete an index this long after its rollover or date, such as 30d");
   set.amount("--total-size", "total_mib", "Delete the oldest indices while the primary shards of all are larger");
   set.text("--repository,--snapshot-to", "repository", "Take a snapshot to this repository before each deletion");
+  set.amount("--spare-for", "spare_s", "Spare an index so long if it arrives or is written to late; default: up to 1d");
+  set.text("--before", "before", "Put the rule before the one for these indices; default: where it is, or last");
   set.merge_flag();
 }
 
@@ -88,6 +97,17 @@ Result<int> apply_content(const Session& session, Patch& options) {
   ESAAS_TRY(json::object body,
             file.empty() ? read_for_change(session, target, options.change) : read_body(file, options.change));
   ESAAS_CHECK(read_content_items(body.if_contains("items"), file));
+  if (options.merges && body["items"].is_array()) {
+    ESAAS_TRY(json::object declared, read_for_change(session, target, options.change));
+    ESAAS_CHECK(read_content_items(declared.if_contains("items"), {}));
+    json::array& items = body["items"].get_array();
+    for (const json::value& one : array_at(declared, {"items"})) {
+      const auto is_it = [&](const json::value& given) {
+        return json_at(given, {"kind"}) == json_at(one, {"kind"}) && json_at(given, {"name"}) == json_at(one, {"name"});
+      };
+      if (std::ranges::none_of(items, is_it)) items.push_back(one);
+    }
+  }
   return run_change(session, options.change, "PUT", target, body);
 }
 
@@ -98,8 +118,9 @@ int show_content(const Session& session, const Patch& given) {
     session.print_data(*shown);
     return kSuccess;
   }
-  return session.print_items(array_at(*shown, {"items"}),
-                             {{"KIND", "kind"}, {"NAME", "name"}, {"STATUS", "status"}, {"DRIFT", "drift"}});
+  return session.print_items(
+      array_at(*shown, {"items"}),
+      {{"KIND", "kind"}, {"NAME", "name"}, {"STATUS", "status"}, {"DRIFT", "drift"}, {"MATCHES", "matches"}});
 }
 
 void add_content(CLI::App& cluster, Session& session, Action& action) {
@@ -108,9 +129,10 @@ void add_content(CLI::App& cluster, Session& session, Action& action) {
   content->require_subcommand(1);
   add_cluster_read(*content, session, action, "show", "List what is declared, and how the engine differs",
                    show_content);
-  PatchCommand(*content, session, action, "set", "Replace all that is declared; it can be undone", apply_content)
-      .text("--file,-f", "file", "YAML or JSON with items, each with kind, name and body")
-      ->required();
+  const PatchCommand set(*content, session, action, "set", "Replace all that is declared; it can be undone",
+                         apply_content);
+  set.text("--file,-f", "file", "YAML or JSON with items, each with kind, name and body")->required();
+  set.merge_flag();
   const PatchCommand repair(*content, session, action, "repair", "Put back what has drifted", apply_content);
 }
 

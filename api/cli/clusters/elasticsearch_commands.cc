@@ -111,11 +111,24 @@ int restore_snapshot(const Session& session, Patch& given) {
 }
 
 /// With nothing to merge, it asks for a folder of the cluster's own.
-int set_repository(const Session& session, Patch& given) {
+Result<int> set_repository(const Session& session, Patch& given) {
+  const std::string target = cluster_path(given.cluster, "/repositories/" + percent_encode(given.name));
+  if (given.values.contains("settings")) {
+    ESAAS_TRY(json::object settings, by_key(settings_of(given.take_texts("settings"))));
+    const auto present = read_for_change(session, target, given.change);
+    if (!present && present.error().code != ErrorCode::kNotFound) return std::unexpected(present.error());
+    if (present && (!given.values.contains("type") || json_at(*present, {"type"}) == given.values["type"])) {
+      for (const json::value& one : array_at(*present, {"settings"}))
+        settings.emplace(text_at(one, {"key"}), json_at(one, {"value"}));
+    }
+    json::array& list = given.values["settings"].emplace_array();
+    for (const auto& [key, value] : settings) {
+      if (!text_at(value).empty()) list.push_back(json::object{{"key", key}, {"value", text_at(value)}});
+    }
+  }
   const char* method = given.values.empty() ? "PUT" : "PATCH";
   given.values["repository"] = given.name;
-  return run_change(session, given.change, method,
-                    cluster_path(given.cluster, "/repositories/" + percent_encode(given.name)), given.values);
+  return run_change(session, given.change, method, target, given.values);
 }
 
 void add_repositories(CLI::App& snapshot, Session& session, Action& action) {
@@ -130,6 +143,7 @@ void add_repositories(CLI::App& snapshot, Session& session, Action& action) {
            "any option: a folder of the cluster's own");
   add.text("--type", "type", "s3, gcs or azure; fs, a shared file system, is the default of a new one");
   add.text("--client", "client", "Whose credentials in the keystore are used; default: default");
+  add.texts("--setting", "settings", "KEY=VALUE of a bucket, such as its endpoint; may be repeated. KEY= removes one");
   add.flag("--read-only", "read_only", "Read-only; always the case while another cluster writes to it");
 }
 
@@ -158,6 +172,7 @@ void add_snapshots(CLI::App& cluster, Session& session, Action& action) {
   restore
       .flag("--global-state", "global_state", "Also templates, pipelines, lifecycle policies and persistent settings")
       ->excludes(into);
+  restore.text("--prefix", "prefix", "Restore beside the originals, with this before each name")->excludes(into);
   restore.text("--features", "features", "Also these feature states of Elasticsearch, such as kibana,watcher")
       ->excludes(into);
 }

@@ -67,6 +67,7 @@ int required_without_merge(std::string_view options);
 Result<boost::json::object> by_key(const Result<boost::json::array>& settings);
 
 void add_group_commands(CLI::App& cluster, const Session& session, Action& action);
+void add_indexer_commands(CLI::App& cluster, const Session& session, Action& action);
 void add_endpoints_command(CLI::App& cluster, const Session& session, Action& action);
 void add_policies_command(CLI::App& cluster, const Session& session, Action& action);
 void add_create_command(CLI::App& cluster, const Session& session, Action& action);

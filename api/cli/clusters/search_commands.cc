@@ -80,6 +80,7 @@ int search(const Session& session, const SearchOptions& options) {
   const std::size_t shown = print_new(session, options, array_at(*found, {"items"}), {}).size();
   std::cerr << shown << " of " << cell(*found, "total") << " documents"
             << (is_true(*found, {"is_partial"}) ? "; some shards did not answer" : "") << "\n";
+  if (found->contains("failure")) std::cerr << "esaas: " << cell(*found, "failure") << "\n";
   return kSuccess;
 }
 

@@ -6,7 +6,7 @@ groups:
       - alert: EsaasKafkaLagHigh
         expr: |
           esaas_cluster_kafka_lag_messages > 10000
-          and on (cluster) esaas_cluster_serving == 1
+          and on (cluster, group) esaas_cluster_kafka_reading == 1
         for: 2m
         labels: {severity: warning}
         annotations:
@@ -14,7 +14,7 @@ groups:
       - alert: EsaasKafkaLagUnknown
         expr: |
           esaas_cluster_kafka_up == 0
-          and on (cluster) esaas_cluster_serving == 1
+          and on (cluster, group) esaas_cluster_kafka_reading == 1
         for: 5m
         labels: {severity: warning}
         annotations:
@@ -61,7 +61,7 @@ groups:
         expr: |
           esaas_cluster_kafka_lag_messages > 0
           and rate(esaas_cluster_kafka_consumed_messages_total[5m]) == 0
-          and on (cluster) esaas_cluster_serving == 1
+          and on (cluster, group) esaas_cluster_kafka_reading == 1
         for: 5m
         labels: {severity: critical}
         annotations:
@@ -69,6 +69,35 @@ groups:
 
   - name: esaas-errors
     rules:
+      - alert: EsaasMessagesLost
+        expr: |
+          esaas_cluster_conditions{type="messages_lost"} > 0
+          and on (cluster) esaas_cluster_kafka_reading == 1
+        labels: {severity: critical}
+        annotations:
+          summary: 'Kafka has dropped messages that an indexer had not read.'
+      - alert: EsaasIndexerStalled
+        expr: |
+          esaas_cluster_conditions{type="indexer_stalled"} > 0
+          and on (cluster) esaas_cluster_kafka_reading == 1
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: 'An indexer has been stalled for 5 minutes.'
+      - alert: EsaasMessagesRejected
+        expr: |
+          esaas_cluster_conditions{type="messages_rejected"} > 0
+          and on (cluster) esaas_cluster_kafka_reading == 1
+        labels: {severity: warning}
+        annotations:
+          summary: 'An indexer has rejected messages.'
+      - alert: EsaasQueryAboveLimit
+        expr: |
+          esaas_cluster_query_matches > on (cluster, tenant, query) esaas_cluster_query_limit
+          and on (cluster) esaas_cluster_serving == 1
+        labels: {severity: warning}
+        annotations:
+          summary: 'The query {{ $labels.query }} matches {{ $value | printf "%.0f" }} recent documents.'
       - alert: EsaasRequestsRejected
         expr: |
           60 * rate(esaas_cluster_rejections_total[2m]) >= 1
@@ -220,7 +249,7 @@ groups:
       - alert: EsaasClusterNeedsAttention
         expr: |
           sum by (cluster, tenant, type) (esaas_cluster_conditions{severity!="info", rule="",
-            type!~"alert|red|yellow|silent|node_down|scaling_advised"}) > 0
+            type!~"alert|red|yellow|silent|node_down|scaling_advised|messages_lost|messages_rejected|indexer_stalled|query_above_limit"}) > 0
           and on (cluster) esaas_cluster_serving == 1
         for: 30m
         labels: {severity: warning}

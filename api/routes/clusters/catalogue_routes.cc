@@ -37,7 +37,7 @@ json::object abilities_of(const std::string& engine, const Foundation& foundatio
   return {{"upgrades", std::move(upgrades)},
           {"kibanas", std::move(kibanas)},
           {"companions", std::move(companions)},
-          {"keystore", can::kReloadKeystore.contains(engine)},
+          {"keystore", can::kReloadKeystore.contains(engine) || can::kKeysInSettings.contains(engine)},
           {"pipelines", can::kPipelines.contains(engine)},
           {"composable_templates", can::kComposableTemplates.contains(engine)}};
 }

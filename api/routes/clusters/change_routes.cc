@@ -86,6 +86,7 @@ boost::asio::awaitable<Result<model::RegisterRepository>> find_registration(cons
   // A type that only its owner can register stays too, so a patch of it is refused.
   if (listed->type() != "fs") present.set_type(listed->type());
   if (listed->has_client()) present.set_client(listed->client());
+  *present.mutable_settings() = listed->settings();
   if (!present.read_only()) co_return present;
   std::function<Result<bool>()> read = [&log = call.foundation.log, owner = cluster.name(), name] {
     return was_asked_read_only(log, owner, name);
@@ -102,7 +103,7 @@ json::object patched(const model::RegisterRepository& present, const json::objec
   const bool is_folder = string_at(patch, {"location"}).starts_with('/');
   const std::string_view wanted = string_at(patch, {"type"});
   if (patch.contains("type") ? (wanted.empty() ? "fs" : wanted) != type : is_folder) {
-    for (const char* member : {"type", "location", "client"}) merged.get_object().erase(member);
+    for (const char* member : {"type", "location", "client", "settings"}) merged.get_object().erase(member);
   }
   definition::merge_patch(merged, patch);
   return merged.get_object();

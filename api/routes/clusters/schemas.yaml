@@ -331,6 +331,7 @@ restore_snapshot:
     indices: {type: array, maxItems: 256, items: {type: string}, description: 'Names or patterns; none, all'}
     global_state: {type: boolean, description: 'Templates, pipelines, lifecycle policies and persistent settings too'}
     features: {type: string, description: 'Feature states of Elasticsearch, with commas between them'}
+    prefix: {type: string, description: 'Put before the name of each restored index and data stream; aliases are left out then'}
     reason: {type: string, maxLength: 500}
 put_user:
   type: object
@@ -385,11 +386,11 @@ setting_logged: {allOf: [{$ref: '#/components/schemas/one_step'}, {type: object,
 put_repository:
   type: object
   description: The members are explained at the POST of repositories
-  properties: {repository: {type: string}, type: {type: string}, location: {type: string}, client: {type: string}, read_only: {type: boolean}, reason: {type: string, maxLength: 500}}
+  properties: {repository: {type: string}, type: {type: string}, location: {type: string}, client: {type: string}, settings: {type: array, items: {type: object, required: [key, value], properties: {key: {type: string}, value: {type: string}}}}, read_only: {type: boolean}, reason: {type: string, maxLength: 500}}
 registered_repository:
   type: object
   required: [repository, registered_by]
-  properties: {repository: {type: string}, type: {type: string}, location: {type: string}, client: {type: string}, read_only: {type: boolean}, writer: {type: string}, registered_by: {$ref: '#/components/schemas/made_by'}}
+  properties: {repository: {type: string}, type: {type: string}, location: {type: string}, client: {type: string}, settings: {type: array, items: {$ref: '#/components/schemas/model.Setting'}}, read_only: {type: boolean}, writer: {type: string}, registered_by: {$ref: '#/components/schemas/made_by'}}
 catalogue:
   type: object
   required: [items]

@@ -45,7 +45,7 @@ json::object made_by(const Origins& origins, const std::string& subject) {
   if (found == origins.end()) return json::object{{"kind", "unknown"}};
   json::object object{{"kind", found->second.operation_id.empty() ? "policy" : "operation"}};
   if (found->second.operation_id.empty()) {
-    object["policy"] = reconcile::kPolicySnapshots;
+    object["policy"] = subject.contains("/esaas-index_") ? "policy_lifecycle" : reconcile::kPolicySnapshots;
   } else {
     object["operation_id"] = found->second.operation_id;
   }
@@ -152,6 +152,7 @@ Answer list_repositories(Call& call) {
     if (told != seen.repository_infos.end() && is_of_one) {
       item["type"] = told->type();
       if (told->has_client()) item["client"] = told->client();
+      if (!told->settings().empty()) item["settings"] = esaas::to_json(*told).at("settings");
     }
     items.push_back(std::move(item));
   }

@@ -5,12 +5,14 @@
 #include "api/routes/clusters/definition_answer.h"
 #include "api/routes/clusters/look.h"
 #include "api/routes/handlers.h"
+#include "api/routes/monitoring/monitored.h"
 #include "api/routes/name_match.h"
 #include "api/routes/page.h"
 #include "api/routes/query.h"
 #include "api/routes/submit.h"
 #include "core/base/proto_json.h"
 #include "core/definition/changes.h"
+#include "core/state/contents.h"
 #include "core/state/node_files.h"
 #include "reconcilers/fleet/preview/contents_outlook.h"
 
@@ -26,15 +28,29 @@ std::string_view status_of(const reconcile::IndexStage& stage) {
 }
 
 json::object stage_json(const reconcile::IndexStage& stage) {
-  json::object object{{"index", stage.index->name},       {"rule", stage.rule->indices()},
+  json::object object{{"index", stage.index->name},       {"rule", stage.rule == nullptr ? "" : stage.rule->indices()},
                       {"status", status_of(stage)},       {"primary_bytes", stage.use.bytes},
                       {"documents", stage.use.documents}, {"segments", stage.use.segments}};
   if (!stage.tier.empty()) object["tier"] = stage.tier;
   if (stage.finished_at) object["finished_at"] = to_rfc3339(*stage.finished_at);
   if (stage.deletes_at) object["deletes_at"] = to_rfc3339(*stage.deletes_at);
+  if (stage.finished_at && !state::deletes(*stage.rule)) object["why"] = "its rule deletes nothing";
   if (!stage.left_alone.empty()) object["why"] = stage.left_alone;
   if (!stage.deleted_because.empty()) object["why"] = stage.deleted_because;
   return object;
+}
+
+/// Also for the indices without a rule.
+Result<std::vector<reconcile::IndexStage>> all_stages(const state::Cluster& cluster, const reconcile::Observation& seen,
+                                                      Time now) {
+  ESAAS_TRY(auto stages, reconcile::lifecycle_stages(cluster, seen, now));
+  for (const reconcile::IndexInfo* index : reconcile::indices_without_rule(seen, stages)) {
+    reconcile::IndexStage& stage = stages.emplace_back(reconcile::IndexStage{.index = index});
+    if (const auto use = seen.uses.find(index->name); use != seen.uses.end()) stage.use = use->second;
+    stage.left_alone = "no rule selects it";
+  }
+  std::ranges::sort(stages, {}, [](const auto& stage) { return std::string_view(stage.index->name); });
+  return stages;
 }
 
 json::object bodies_of(const model::ContentItems& items) {
@@ -59,8 +75,7 @@ Answer get_lifecycle(Call& call) {
     questions.uses_in = cluster->spec().version();
     auto seen = co_await look_at(call, cluster->name(), std::move(questions));
     if (seen && seen->asked.uses_in.empty()) seen = fail(ErrorCode::kUnavailable, seen->why_no_uses);
-    const auto stages =
-        seen ? reconcile::lifecycle_stages(*cluster, *seen, call.foundation.now()) : std::unexpected(seen.error());
+    const auto stages = seen ? all_stages(*cluster, *seen, call.foundation.now()) : std::unexpected(seen.error());
     if (!stages) note = "The indices cannot be listed: " + stages.error().detail;
     for (const reconcile::IndexStage& stage : stages.value_or(std::vector<reconcile::IndexStage>())) {
       const std::string& name = stage.index->name;
@@ -84,11 +99,16 @@ Answer get_content(Call& call) {
     reconcile::Questions questions = reconcile::questions_about(*cluster, as_declared);
     seen = co_await look_at(call, cluster->name(), std::move(questions));
   }
+  const auto readings = log_readings_of(call.foundation, *cluster);
   json::array items;
   for (const model::ContentItem& item : declared) {
     std::optional<std::string> drift = seen ? reconcile::content_drift(item, *seen) : std::nullopt;
     if (model::is_file(item)) drift = state::outcome_of_reload(*cluster);
     json::object one = esaas::to_json(item);
+    if (model::is_query(item)) {
+      const auto counted = readings->matches.find(item.name());
+      if (counted != readings->matches.end() && counted->second) one["matches"] = *counted->second;
+    }
     one["body"] = model::body_of(item);
     one["status"] = !drift ? "unknown" : drift->empty() ? "applied" : "drifted";
     if (drift && !drift->empty()) one["drift"] = *drift;

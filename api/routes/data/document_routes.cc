@@ -8,6 +8,7 @@
 
 #include "api/routes/body.h"
 #include "api/routes/clusters/cluster_routes.h"
+#include "api/routes/data/audited_read.h"
 #include "api/routes/data/search.h"
 #include "api/routes/handlers.h"
 #include "api/routes/query.h"
@@ -23,19 +24,6 @@ namespace asio = boost::asio;
 namespace json = boost::json;
 
 constexpr std::size_t kGroupsShown = 50;
-
-/// Nothing is read before the audit has it (law 2).
-asio::awaitable<Result<void>> audit(const Call& call, const state::Cluster& cluster, command::NoteDocumentsRead read) {
-  RecentReads& audited = call.foundation.shares->audited_reads;
-  const Time now = call.foundation.now();
-  std::string key =
-      call.caller.actor() + " " + std::to_string(cluster.created_seq()) + " " + read.endpoint + " " + read.indices;
-  if (audited.has(key, now)) co_return Result<void>{};
-  loop::Submission submission = make_submission(call, std::move(read), ChangeOptions());
-  ESAAS_CO_CHECK(co_await submit(call, std::move(submission)));
-  audited.add(std::move(key), now);
-  co_return Result<void>{};
-}
 
 /// The first read of a secured cluster waits for its user.
 asio::awaitable<Result<es::RequestAnswer>> ask_engine(const Call& call, const std::string& cluster,
@@ -79,11 +67,27 @@ Answer search_documents(Call& call) {
   ESAAS_CO_TRY(auto body, read_object(call.request()));
   ESAAS_CO_TRY(const Search search, read_search(std::move(body), call.foundation.now()));
   command::NoteDocumentsRead note{cluster->name(), search.indices, "_search"};
-  ESAAS_CO_CHECK(co_await audit(call, *cluster, std::move(note)));
-  const loop::EngineRead read = request_for(search, cluster->spec().version());
-  ESAAS_CO_TRY(auto answer, co_await ask_engine(call, cluster->name(), read));
-  std::function<Result<http::Response>()> write = [search, answer = std::move(answer)]() -> Result<http::Response> {
-    ESAAS_TRY(const json::object found, present(search, answer));
+  ESAAS_CO_CHECK(co_await audit_read(call, *cluster, std::move(note)));
+  const std::string& version = cluster->spec().version();
+  loop::EngineRead read = request_for(search, version);
+  auto answer = co_await ask_engine(call, cluster->name(), read);
+  const bool is_too_large = !answer && answer.error().detail.contains("body limit exceeded");
+  if (is_too_large) {
+    read = request_for(search, version, Asked::kWithoutFields);
+    answer = co_await ask_engine(call, cluster->name(), read);
+  }
+  ESAAS_CO_CHECK(answer);
+  std::string failure =
+      is_too_large ? "These documents exceed 16 MiB together, so their fields are left out. Ask for fewer." : "";
+  if (search.query.contains(':') && answer->body.contains(R"("hits":[])")) {
+    read = request_for(search, version, Asked::kQueryCheck);
+    const auto checked = co_await ask_engine(call, cluster->name(), read);
+    if (checked) failure = query_failure(*checked);
+  }
+  std::function<Result<http::Response>()> write = [search, failure,
+                                                   answer = std::move(*answer)]() -> Result<http::Response> {
+    ESAAS_TRY(json::object found, present(search, answer));
+    if (!failure.empty()) found["failure"] = failure;
     return http::json_response(found);
   };
   co_return co_await call.foundation.reads.run<http::Response>(call.exchange, std::move(write));
@@ -95,7 +99,7 @@ Answer send_request(Call& call) {
   ESAAS_CO_TRY(auto body, read_object(call.request()));
   ESAAS_CO_TRY(const TypedRequest typed, read_typed_request(std::move(body)));
   command::NoteDocumentsRead note{cluster->name(), to_valid_utf8(typed.indices), typed.endpoint};
-  ESAAS_CO_CHECK(co_await audit(call, *cluster, std::move(note)));
+  ESAAS_CO_CHECK(co_await audit_read(call, *cluster, std::move(note)));
   ESAAS_CO_TRY(auto answer, co_await ask_engine(call, cluster->name(), typed.read));
   std::function<Result<http::Response>()> write = [answer = std::move(answer)]() -> Result<http::Response> {
     return http::json_response(json::object{{"status", answer.status}, {"body", to_valid_utf8(answer.body)}});

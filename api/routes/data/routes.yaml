@@ -3,7 +3,7 @@
   parameters: [Cluster]
   get:
     operationId: get_lifecycle
-    summary: Get the lifecycle rules, and the stage of each index that they select
+    summary: Get the lifecycle rules, and the stage of each index
     x-roles: VOA
     x-standby: leader
     x-no-at: Elasticsearch is asked, and tells only what is
@@ -81,3 +81,40 @@
     x-no-at: the proxies are asked, and have only recent searches
     responses:
       '200': {description: At most 50 groups of each kind, content: {application/json: {schema: {$ref: '#/components/schemas/queries'}, example: {sampled: 1, slow_ms: 1000, slow: [], frequent: [{user: app, path: /logs-*/_search, shape: '{"size":?}', count: 1, percent: 100, mean_ms: 3, max_ms: 3, last_at: '2026-01-15T09:00:00.000000Z'}]}}}}
+/v1/clusters/{cluster}/indexers:
+  parameters: [Cluster]
+  get:
+    operationId: list_indexers
+    summary: List the cluster's indexers, with what became of each partition's offsets
+    x-roles: VOA
+    x-sync: true
+    x-standby: leader
+    x-no-at: the accounts are in Kafka
+    responses:
+      '200': {description: 'All indexers, as of the last sample', content: {application/json: {schema: {$ref: '#/components/schemas/indexers'}, example: {items: [{name: app, kafka: logs, topics: [app], index: app, status: reading, read_at: '2026-01-15T09:00:00.000000Z', counts: {earlier: 0, indexed: 97, rejected: 1, skipped: 2, lost: 0, waiting: 5}, partitions: [{topic: app, partition: 0, end: 105, rewound: 0, losses: [], counts: {earlier: 0, indexed: 97, rejected: 1, skipped: 2, lost: 0, waiting: 5}}]}]}}}}
+/v1/clusters/{cluster}/indexer-setup:
+  parameters: [Cluster]
+  get:
+    operationId: get_indexer_setup
+    summary: Get the merge patch of the definition that takes topics to a search
+    x-roles: VOA
+    x-sync: true
+    x-no-at: it is a proposal
+    parameters:
+      - indexer_name
+      - kafka
+      - topics
+      - line_format
+      - charset
+      - delete_after_s
+    responses:
+      '200': {description: 'The patch, and the pattern to search', content: {application/json: {schema: {type: object, required: [patch, indices], properties: {patch: {type: object, additionalProperties: true}, indices: {type: string}}}, example: {patch: {companions: {app: {kind: indexer, kafka: {name: logs, topics: [app]}}}}, indices: app-00*}}}}
+/v1/clusters/{cluster}/topic-sample:
+  parameters: [Cluster]
+  post:
+    operationId: sample_topic
+    summary: Show the documents that the last messages of a topic would become; the read is audited
+    x-roles: S
+    parameters: [kafka, topics, line_format, charset]
+    responses:
+      '200': {description: 'Of the first topic, oldest first', content: {application/json: {schema: {$ref: '#/components/schemas/topic_sample'}, example: {items: [{partition: 0, offset: 7, document: {'@timestamp': '2026-01-15T09:00:00.000Z', message: started}}]}}}}

@@ -12,7 +12,7 @@ lifecycle:
         required: [index, rule, status, primary_bytes, documents, segments]
         properties:
           index: {type: string}
-          rule: {type: string}
+          rule: {type: string, description: 'Empty if none selects it; its status is left_alone then'}
           status: {type: string, enum: [current, finished, due, left_alone]}
           primary_bytes: {type: integer}
           documents: {type: integer}
@@ -21,7 +21,7 @@ lifecycle:
           finished_at: {type: string, format: date-time}
           deletes_at: {type: string, format: date-time}
           why: {type: string, description: 'It is due for deletion, or left alone'}
-content_kind: {type: string, enum: [pipeline, component_template, index_template, template, alias, file]}
+content_kind: {type: string, enum: [pipeline, component_template, index_template, template, alias, file, query]}
 set_content:
   type: object
   additionalProperties: false
@@ -37,7 +37,7 @@ set_content:
         properties:
           kind: {$ref: '#/components/schemas/content_kind'}
           name: {type: string}
-          body: {type: object, additionalProperties: true, description: 'As the engine takes it. Of an alias: indices with its properties, or rollover. Of a file: text'}
+          body: {type: object, additionalProperties: true, description: 'As the engine takes it. Of an alias: indices with its properties, or rollover. Of a file: text. Of a query: indices, query, within_s, limit and time_field'}
     reason: {type: string, maxLength: 500}
 content:
   type: object
@@ -54,6 +54,7 @@ content:
           body: {type: object, additionalProperties: true}
           status: {type: string, enum: [applied, drifted, unknown]}
           drift: {type: string}
+          matches: {type: integer, description: 'Of a query, at the last sample'}
 keystore_change:
   type: object
   additionalProperties: false
@@ -140,3 +141,67 @@ queries:
     slow_ms: {type: integer, description: From which a search counts as slow}
     frequent: {type: array, items: {$ref: '#/components/schemas/query_group'}}
     slow: {type: array, items: {$ref: '#/components/schemas/query_group'}}
+offset_counts:
+  type: object
+  description: Of one partition they add up to its end
+  required: [earlier, indexed, rejected, skipped, lost, waiting]
+  properties:
+    earlier: {type: integer, description: Before the account began}
+    indexed: {type: integer}
+    rejected: {type: integer, description: 'They are in rejected-INDEX, with their reasons'}
+    skipped: {type: integer, description: 'Markers of transactions, and messages that were aborted, compacted or without a value'}
+    lost: {type: integer, description: Kafka dropped them before they were read}
+    waiting: {type: integer}
+indexers:
+  type: object
+  required: [items]
+  properties:
+    items:
+      type: array
+      items:
+        type: object
+        required: [name, kafka, topics, index, status, counts, partitions]
+        properties:
+          name: {type: string}
+          kafka: {type: string}
+          topics: {type: array, items: {type: string}}
+          index: {type: string}
+          status: {type: string, enum: [reading, replaying, paused, stalled, unknown]}
+          why: {type: string, description: It is stalled}
+          read_at: {type: string, format: date-time}
+          counts: {$ref: '#/components/schemas/offset_counts'}
+          partitions:
+            type: array
+            items:
+              type: object
+              required: [topic, partition, end, counts, rewound, losses]
+              properties:
+                topic: {type: string}
+                partition: {type: integer}
+                end: {type: integer}
+                counts: {$ref: '#/components/schemas/offset_counts'}
+                rewound: {type: integer, description: Counted offsets that are still to be read again}
+                losses:
+                  type: array
+                  description: The last eight
+                  items:
+                    type: object
+                    required: [found_at, why]
+                    properties:
+                      found_at: {type: string, format: date-time}
+                      why: {type: string}
+                      first: {type: integer, description: Absent if Kafka cannot tell}
+                      last: {type: integer}
+topic_sample:
+  type: object
+  required: [items]
+  properties:
+    items:
+      type: array
+      items:
+        type: object
+        required: [partition, offset, document]
+        properties:
+          partition: {type: integer}
+          offset: {type: integer}
+          document: {type: object, additionalProperties: true}

@@ -164,8 +164,23 @@ Result<Search> read_search(json::object body, Time now) {
   return search;
 }
 
-loop::EngineRead request_for(const Search& search, std::string_view version) {
+std::string query_failure(const es::RequestAnswer& answer) {
+  if (answer.status != 400) return {};
+  json::error_code ignored;
+  return refusal_of(answer.status, json::parse(to_valid_utf8(answer.body), ignored)).error().detail;
+}
+
+loop::EngineRead request_for(const Search& search, std::string_view version, Asked asked) {
+  const std::string path = "/" + percent_encode(search.indices, "*,") + "/_search";
+  if (asked == Asked::kQueryCheck) {
+    // Words without a field are tried on all fields, numbers too, so here they get one that no index has.
+    const json::object strict{{"query", search.query}, {"default_field", "esaas-no-field"}, {"lenient", false}};
+    return {"POST", path,
+            json::serialize(
+                json::object{{"size", 0}, {"terminate_after", 1}, {"query", json::object{{"query_string", strict}}}})};
+  }
   json::object body{{"size", search.size}, {"from", search.offset}, {"timeout", "20s"}};
+  if (asked == Asked::kWithoutFields) body["_source"] = false;
   if (!can::kMappingTypes.contains(version)) body["track_total_hits"] = true;
   json::array conditions;
   if (!trimmed(search.query).empty()) {
@@ -183,7 +198,7 @@ loop::EngineRead request_for(const Search& search, std::string_view version) {
     body["aggs"] = json::object{{"histogram", json::object{{"date_histogram", std::move(histogram)}}}};
   }
   if (!conditions.empty()) body["query"] = json::object{{"bool", json::object{{"must", std::move(conditions)}}}};
-  return {"POST", "/" + percent_encode(search.indices, "*,") + "/_search", json::serialize(body)};
+  return {"POST", path, json::serialize(body)};
 }
 
 Result<json::object> present(const Search& search, const es::RequestAnswer& answer) {

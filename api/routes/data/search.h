@@ -25,7 +25,14 @@ struct Search {
 };
 
 Result<Search> read_search(boost::json::object body, Time now);
-loop::EngineRead request_for(const Search& search, std::string_view version);
+enum class Asked : std::uint8_t {
+  kAll,
+  kWithoutFields,  ///< for documents that are too large to read
+  kQueryCheck,     ///< fails if a value does not fit the field that the query names, which otherwise only finds nothing
+};
+loop::EngineRead request_for(const Search& search, std::string_view version, Asked asked = Asked::kAll);
+/// Why the engine refuses a kQueryCheck; empty if it does not.
+std::string query_failure(const es::RequestAnswer& answer);
 /// kInvalidArgument and kNotFound in the engine's words.
 Result<boost::json::object> present(const Search& search, const es::RequestAnswer& answer);
 

@@ -14,9 +14,14 @@
 namespace esaas::api {
 namespace {
 
-constexpr std::array<std::string_view, 7> kSecretVariables{
-    es::kKeystoreVariable,       es::kFilesPasswordVariable,   companion::kServerPemVariable,    es::kKeyVariable,
-    es::kControllerHashVariable, companion::kPasswordVariable, companion::kKafkaPasswordVariable};
+constexpr std::array<std::string_view, 8> kSecretVariables{es::kKeystoreVariable,
+                                                           es::kFilesPasswordVariable,
+                                                           companion::kServerPemVariable,
+                                                           es::kKeyVariable,
+                                                           es::kControllerHashVariable,
+                                                           companion::kPasswordVariable,
+                                                           companion::kKafkaPasswordVariable,
+                                                           companion::kKafkaCertificateVariable};
 constexpr char kSecretFile[] = "esaas-secrets";
 constexpr char kReadSecretFile[] = R"sh(. "$MESOS_SANDBOX/esaas-secrets" && rm "$MESOS_SANDBOX/esaas-secrets" || exit 1
 )sh";

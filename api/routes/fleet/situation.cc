@@ -1,5 +1,6 @@
 #include "api/routes/fleet/situation.h"
 
+#include "api/routes/monitoring/monitored.h"
 #include "api/routes/past_call.h"
 #include "api/routes/visible.h"
 #include "core/definition/outcome.h"
@@ -47,6 +48,9 @@ std::shared_ptr<const reports::Situation> situation_in(const Call& call, loop::P
       reports::Situation{std::move(fleet), foundation.now(), tenant, is_of_one_cluster, std::move(planned)});
   if (is_of_the_past(call)) return situation;
   situation->status = foundation.front.status();
+  situation->log_readings = [&foundation](const state::Cluster& cluster) {
+    return log_readings_of(foundation, cluster);
+  };
   if (!call.caller.tenant.empty()) return situation;
   situation->installation = {foundation.setup, foundation.firewall->current_at(situation->now)};
   if (tenant.empty()) add_service_facts(foundation, *situation->installation);

@@ -17,6 +17,12 @@ Result<TimeRange> read_time_range(const Call& call, Duration usual) {
               "range");
 }
 
+std::shared_ptr<const signals::LogReadings> log_readings_of(const Foundation& foundation,
+                                                            const state::Cluster& cluster) {
+  if (foundation.monitor == nullptr) return std::make_shared<const signals::LogReadings>();
+  return foundation.monitor->log_readings(cluster);
+}
+
 const store::History* history_of(const Call& call) {
   return call.foundation.monitor == nullptr ? nullptr : call.foundation.monitor->history();
 }

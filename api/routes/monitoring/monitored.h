@@ -13,6 +13,10 @@ struct TimeRange {
 /// `from` and `to`, which are the whole query: by default the last `usual`, and at most 400 days.
 Result<TimeRange> read_time_range(const Call& call, Duration usual);
 
+/// Never null.
+std::shared_ptr<const signals::LogReadings> log_readings_of(const Foundation& foundation,
+                                                            const state::Cluster& cluster);
+
 /// Null when none is kept.
 const store::History* history_of(const Call& call);
 

@@ -66,8 +66,8 @@ class ContentRun {
     model::ContentItems with_found = declared_;
     for (const model::ContentItem& item : wanted_) {
       const es::Found found = es::find_definition(seen_, item);
-      if (!found.body || es::rolls_over(item) || model::is_file(item) || model::find_item(declared_, item) != nullptr ||
-          is_asked(item))
+      if (!found.body || es::rolls_over(item) || !model::is_in_engine(item) ||
+          model::find_item(declared_, item) != nullptr || is_asked(item))
         continue;
       if (!found.is_uniform) {
         operation_.fail("The indices of " + model::title_of(item) +
@@ -145,9 +145,7 @@ class ContentRun {
   }
 
   bool remove(const model::ContentItem& item) {
-    if (!model::is_file(item) &&
-        !send(state::kRemoveContent, item, es::removal_request(item, es::find_definition(seen_, item))))
-      return false;
+    if (!send(state::kRemoveContent, item, es::removal_request(item, es::find_definition(seen_, item)))) return false;
     forget(item);
     return true;
   }

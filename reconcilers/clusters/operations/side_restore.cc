@@ -19,6 +19,7 @@
 #include "reconcilers/engines/rest/requests.h"
 #include "reconcilers/plan/requests/index_patterns.h"
 #include "reconcilers/plan/requests/index_replicas.h"
+#include "reconcilers/plan/requests/restored_names.h"
 #include "reconcilers/plan/steps/side_operation.h"
 #include "reconcilers/plan/steps/snapshots.h"
 
@@ -71,6 +72,11 @@ std::vector<std::string> indices_to_ask_for(const model::RestoreSnapshot& wanted
 std::string restore_body(const model::RestoreSnapshot& wanted, const std::vector<std::string>& indices,
                          std::string_view version) {
   boost::json::value body = boost::json::parse(es::snapshot_body(indices, wanted.global_state()));
+  if (wanted.has_prefix()) {
+    // With its aliases, each document would be found twice.
+    body.get_object().insert(
+        {{"rename_pattern", "(.+)"}, {"rename_replacement", wanted.prefix() + "$1"}, {"include_aliases", false}});
+  }
   if (wanted.has_features() || (wanted.global_state() && can::kFeatureStates.contains(version))) {
     const std::vector<std::string_view> features =
         split(wanted.has_features() ? std::string_view(wanted.features()) : "none", ',');
@@ -119,15 +125,25 @@ struct Primaries {
   std::set<std::string> unassigned;  ///< the names of their indices
 };
 
+/// The names that the snapshot's indices would have here. None: the engine has not listed them.
+std::set<std::string, std::less<>> restorable_names(const Observation& seen, const model::RestoreSnapshot& wanted) {
+  std::set<std::string, std::less<>> names;
+  if (const SnapshotInfo* snapshot = find_snapshot(seen, wanted.repository(), wanted.snapshot())) {
+    for (const std::string& index : snapshot->indices) names.insert(restored_name(wanted, index));
+  }
+  return names;
+}
+
 Primaries primaries_of(const Observation& seen, const model::RestoreSnapshot& wanted) {
   Primaries primaries;
-  const IndexPatterns patterns(wanted.indices());
+  const IndexPatterns patterns(restored_patterns(wanted));
+  const auto restorable = restorable_names(seen, wanted);
   std::map<std::string_view, bool> is_restored;
   for (const IndexInfo& index : seen.indices) {
     if (index.name.starts_with(".ds-")) is_restored.emplace(index.name, patterns.select(index));
   }
   for (const ShardCopy& copy : seen.shards) {
-    if (!copy.primary) continue;
+    if (!copy.primary || (!restorable.empty() && !restorable.contains(copy.index))) continue;
     const auto [index, is_new] = is_restored.try_emplace(copy.index);
     if (is_new) index->second = patterns.match(copy.index);
     if (!index->second) continue;
@@ -149,8 +165,8 @@ std::vector<std::string> missing_indices(const Observation& seen, const model::R
   const IndexPatterns patterns(wanted.indices());
   std::vector<std::string> missing;
   for (const std::string& name : snapshot->indices) {
-    if (!std::ranges::binary_search(seen.indices, name, {}, &IndexInfo::name) && !copy::is_system_name(name) &&
-        patterns.match(name))
+    if (!std::ranges::binary_search(seen.indices, restored_name(wanted, name), {}, &IndexInfo::name) &&
+        !copy::is_system_name(name) && patterns.match(name))
       missing.push_back(name);
   }
   return missing;
@@ -158,7 +174,7 @@ std::vector<std::string> missing_indices(const Observation& seen, const model::R
 
 /// A snapshot keeps the write block of its time, also that of a switch.
 std::string told_of_blocked(const Observation& seen, const model::RestoreSnapshot& wanted) {
-  const IndexPatterns patterns(wanted.indices());
+  const IndexPatterns patterns(restored_patterns(wanted));
   const auto is_blocked = [&](const IndexInfo& index) { return index.blocks_writes && patterns.match(index.name); };
   const auto first = std::ranges::find_if(seen.indices, is_blocked);
   if (first == seen.indices.end()) return {};
@@ -188,16 +204,13 @@ void spare_restored(SideOperation& operation, const Observation& seen, const mod
   constexpr int kNamesMax = 1'000;
   const state::Cluster& cluster = operation.view().cluster();
   if (!cluster.spec().has_lifecycle()) return;
-  const SnapshotInfo* snapshot = find_snapshot(seen, wanted.repository(), wanted.snapshot());
-  const std::set<std::string_view> restorable =
-      snapshot == nullptr ? std::set<std::string_view>()
-                          : std::set<std::string_view>(snapshot->indices.begin(), snapshot->indices.end());
+  const auto restorable = restorable_names(seen, wanted);
   const Time until = from_us(operation.record().started_at_us()) + kSparedFor;
-  const IndexPatterns patterns(wanted.indices());
+  const IndexPatterns patterns(restored_patterns(wanted));
   event::Event event;
   event::IndicesSpared& spared = *event.mutable_indices_spared();
   for (const IndexInfo& index : seen.indices) {
-    if (!patterns.select(index) || (snapshot != nullptr && !restorable.contains(index.name))) continue;
+    if (!patterns.select(index) || (!restorable.empty() && !restorable.contains(index.name))) continue;
     if (state::spared_until(cluster, index.name) < until) spared.add_indices(index.name);
   }
   if (spared.indices().empty()) return;
@@ -213,7 +226,7 @@ void spare_restored(SideOperation& operation, const Observation& seen, const mod
 bool has_begun(const Observation& seen, const model::RestoreSnapshot& wanted, const state::ElasticsearchRequest& sent) {
   constexpr Duration kClockSkew = std::chrono::seconds{1};
   const std::string name = subject_of(wanted.repository(), wanted.snapshot());
-  const IndexPatterns patterns(wanted.indices());
+  const IndexPatterns patterns(restored_patterns(wanted));
   return std::ranges::any_of(seen.restores, [&](const RestoredShard& shard) {
     if (shard.snapshot != name || from_us(shard.began_at_us) + kClockSkew < from_us(sent.intended_at_us()))
       return false;

@@ -35,7 +35,8 @@ bool is_ours(const View& view, const state::ElasticsearchRequest& request, const
 /// and fails when that lasts. Returns false if it is not so.
 bool waits_for_repository(SideOperation& operation, const Observation& seen, const std::string& repository,
                           const std::string& fails_with) {
-  if (!asks_for_running_snapshots(seen.asked, repository)) return false;
+  const bool has_begun = !fails_with.empty();
+  if (has_begun && !asks_for_running_snapshots(seen.asked, repository)) return false;
   if (std::ranges::count(seen.unreadable_repositories, repository) == 0) return false;
   if (operation.wait(Timer::REPOSITORY) > kReadableWithin) {
     operation.fail(
@@ -58,7 +59,14 @@ Look look_before(SideOperation& operation, const std::string& repository, const 
   if (seen != nullptr && std::ranges::find(seen->repositories, repository) == seen->repositories.end()) return {true};
   const SnapshotInfo* found = seen == nullptr ? nullptr : find_snapshot(*seen, repository, snapshot);
   if (found == nullptr && seen != nullptr && waits_for_repository(operation, *seen, repository, {})) return {};
-  if (found == nullptr) {
+  // A bucket refuses slowly, so most observations have no answer. Those must not start the wait anew.
+  const auto is_of_it = [&](const state::Hold& hold) {
+    return hold.rule() == rule::kSideOperationWaitsForRepository && hold.why().ends_with(" " + repository + ".");
+  };
+  if (found == nullptr && std::ranges::any_of(operation.view().cluster().holds(), is_of_it)) {
+    operation.wait(Timer::REPOSITORY);
+    operation.hold(rule::kSideOperationWaitsForRepository, "Elasticsearch cannot read repository " + repository + ".");
+  } else if (found == nullptr) {
     operation.hold(rule::kSideOperationWaitsForSnapshot,
                    "Elasticsearch has not yet reported whether it has " + subject_of(repository, snapshot) + ".");
   }
@@ -84,12 +92,12 @@ void reconcile_repository(SideOperation& operation) {
   const std::string& name = wanted.repository();
   const Registration registration = registration_of(operation.view(), operation.record());
   const auto put = [&](std::string_view purpose, bool read_only) {
-    return operation.ask(
-        {.purpose = std::string(purpose),
-         .subject = name,
-         .method = "PUT",
-         .path = es::with_timeouts("/_snapshot/" + path_escaped(name)),
-         .body = es::repository_body(registration.location, read_only, wanted.type(), wanted.client())});
+    return operation.ask({.purpose = std::string(purpose),
+                          .subject = name,
+                          .method = "PUT",
+                          .path = es::with_timeouts("/_snapshot/" + path_escaped(name)),
+                          .body = es::repository_body(registration.location, read_only, wanted.type(), wanted.client(),
+                                                      wanted.settings())});
   };
   RequestAnswered answer = put("register_repository", registration.read_only);
   // From 7.x on one that somebody else wrote to is out of use until its settings have changed.

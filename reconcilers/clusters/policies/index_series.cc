@@ -24,7 +24,7 @@ std::optional<SeriesName> dated(std::string_view name) {
   if (!date.ok()) return std::nullopt;
   const std::chrono::sys_days end = has_day ? std::chrono::sys_days(date) + std::chrono::days{1}
                                             : std::chrono::sys_days(date + std::chrono::months{1});
-  return SeriesName{.stem = {stem.data(), stem.size()}, .period_end = end};
+  return SeriesName{.stem = {stem.data(), stem.size()}, .period_end = end, .period_begin = std::chrono::sys_days(date)};
 }
 
 }  // namespace

@@ -13,6 +13,7 @@ struct SeriesName {
   std::string_view stem;                ///< without date and number
   std::optional<Time> period_end = {};  ///< of its day or month, in UTC
   std::optional<std::uint32_t> number = {};
+  Time period_begin = {};
 };
 
 /// Understands STEM-DATE, STEM-NUMBER and STEM-DATE-NUMBER. A date is 2026.01.15, 2026-01-15, 2026_01_15, 20260115 or

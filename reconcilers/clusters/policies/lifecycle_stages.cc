@@ -20,6 +20,8 @@ using std::chrono::seconds;
 
 /// A name may have the date of a time zone that is so far behind UTC.
 constexpr Duration kLastTimeZone = std::chrono::hours{12};
+constexpr Duration kFirstTimeZone = std::chrono::hours{14};
+constexpr std::uint32_t kUsuallySparedS = 86'400;
 
 std::uint64_t bytes_of(std::uint32_t mib) { return std::uint64_t{mib} << 20; }
 
@@ -107,7 +109,7 @@ std::string why_left_alone(const state::Cluster& cluster, const IndexStage& stag
   if (!index.open) return "it is closed";
   if (state::find_kept(cluster, index.name) != nullptr) return "it is kept for a second chance";
   if (const auto until = state::spared_until(cluster, index.name); until > now)
-    return "it was restored, and is spared until " + to_rfc3339(*until).substr(0, 10);
+    return "it was restored or written to, and is spared until " + to_rfc3339(*until).substr(0, 10);
   return {};
 }
 
@@ -123,6 +125,8 @@ void find_age(const Succession& all, IndexStage& stage, Time now) {
     stage.finished_at = all.succeeded_at(index);
   } else if (!period_end || !index.data_stream.empty()) {
     stage.left_alone = "it has no date in its name, and does not roll over";
+  } else if (all.name(index).period_begin > now + kFirstTimeZone) {
+    stage.left_alone = kDatedAhead;
   } else if (*period_end + kLastTimeZone <= now) {
     stage.finished_at = period_end;
   }
@@ -154,6 +158,30 @@ void find_steps(const state::Cluster& cluster, IndexStage& stage, Time now) {
     stage.deleted_because = fmt::format("The lifecycle rule for {} keeps indices for {}.", rule.indices(),
                                         to_text(seconds{rule.delete_after_s()}));
   }
+}
+
+/// A writer with a wrong date, a backfill or a restore through the engine puts fresh data into an old name.
+void spare_if_fresh(const Succession& all, IndexStage& stage, Time now) {
+  if (stage.deleted_because.empty()) return;
+  const model::LifecycleRule& rule = *stage.rule;
+  const IndexInfo& index = *stage.index;
+  Time changed_at = stage.use.changed_at;
+  if (!all.is_in_rolling_series(index))
+    changed_at = std::max(changed_at, from_us(index.origin_at_us != 0 ? index.origin_at_us : index.created_at_us));
+  // The poll after a rollover finds the last ordinary writes.
+  if (changed_at <= *stage.finished_at + kLastTimeZone) return;
+  const std::uint32_t usual =
+      rule.has_delete_after_s() ? std::min(rule.delete_after_s(), kUsuallySparedS) : kUsuallySparedS;
+  const Time until = std::min(changed_at, now) + seconds{rule.has_spare_s() ? rule.spare_s() : usual};
+  if (until <= now) return;
+  stage.spared_until = until;
+  stage.left_alone = "it has just arrived or was written to, and is deleted on " + to_rfc3339(until).substr(0, 10);
+  stage.deletes_at = until;
+  stage.deleted_because.clear();
+}
+
+bool is_engines_own(const IndexInfo& index) {
+  return copy::is_system_name(index.data_stream.empty() ? index.name : index.data_stream);
 }
 
 /// A merge needs room for a second copy of its index, which must not cost another index its life.
@@ -209,7 +237,7 @@ Result<std::vector<IndexStage>> lifecycle_stages(const state::Cluster& cluster, 
   const Succession all(seen);
   std::vector<IndexStage> stages;
   for (const IndexInfo& index : seen.indices) {
-    if (copy::is_system_name(index.data_stream.empty() ? index.name : index.data_stream)) continue;
+    if (is_engines_own(index)) continue;
     const auto selects = [&](const IndexPatterns& one) {
       const std::string_view alias = all.alias_of_series(index);
       return one.select(index) || one.match(all.name(index).stem) || (!alias.empty() && one.match(alias));
@@ -217,6 +245,8 @@ Result<std::vector<IndexStage>> lifecycle_stages(const state::Cluster& cluster, 
     const auto first = std::ranges::find_if(patterns, selects);
     if (first == patterns.end()) continue;
     IndexStage& stage = stages.emplace_back(IndexStage{&index, &rules[static_cast<int>(first - patterns.begin())]});
+    if (const auto next = std::find_if(first + 1, patterns.end(), selects); next != patterns.end())
+      stage.overruled = &rules[static_cast<int>(next - patterns.begin())];
     if (const auto use = seen.uses.find(index.name); use != seen.uses.end()) stage.use = use->second;
     stage.left_alone = why_left_alone(cluster, stage, now);
     if (stage.left_alone.empty()) find_age(all, stage, now);
@@ -225,7 +255,22 @@ Result<std::vector<IndexStage>> lifecycle_stages(const state::Cluster& cluster, 
   for (const model::LifecycleRule& rule : rules) {
     if (rule.has_total_mib() && !has_inflated_sizes(cluster)) keep_total(rule, stages);
   }
+  // After the totals, so that no younger index goes in the place of one that is spared.
+  for (IndexStage& stage : stages) spare_if_fresh(all, stage, now);
   return stages;
+}
+
+std::vector<const IndexInfo*> indices_without_rule(const Observation& seen, const std::vector<IndexStage>& stages) {
+  std::vector<const IndexInfo*> others;
+  auto stage = stages.begin();
+  for (const IndexInfo& index : seen.indices) {
+    if (stage != stages.end() && stage->index == &index) {
+      ++stage;
+    } else if (!is_engines_own(index)) {
+      others.push_back(&index);
+    }
+  }
+  return others;
 }
 
 }  // namespace esaas::reconcile

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <set>
 
 #include "core/base/url.h"
 #include "core/events/event.pb.h"
@@ -159,6 +160,44 @@ bool must_wait(const View& view) {
   return std::ranges::any_of(view.input().side_operations, restores) || std::ranges::any_of(view.followers(), switches);
 }
 
+/// Only the log outlasts a restart of the controller, which forgets when an index was written to.
+void note_spared(Draft& draft, const std::vector<IndexStage>& stages) {
+  constexpr int kNamesMax = 1'000;
+  // The engine keeps the time of creation, which stands for the writes just after it.
+  constexpr Duration kFirstWrites = std::chrono::minutes{10};
+  event::Event event;
+  event::IndicesSpared& spared = *event.mutable_indices_spared();
+  for (const IndexStage& stage : stages) {
+    const bool is_later = stage.use.changed_at > from_us(stage.index->created_at_us) + kFirstWrites;
+    if (!stage.spared_until || !is_later || spared.indices_size() == kNamesMax) continue;
+    spared.add_indices(stage.index->name);
+    spared.set_until_at_us(std::max(spared.until_at_us(), to_us(*stage.spared_until)));
+  }
+  if (!spared.indices().empty()) draft.act(action::kSpareIndices, std::move(event));
+}
+
+std::string surprises_in(const state::Cluster& cluster, const std::vector<IndexStage>& stages, Time now) {
+  std::vector<std::string> spared;
+  std::vector<std::string> ahead;
+  std::set<const model::LifecycleRule*> applied;
+  for (const IndexStage& stage : stages) {
+    applied.insert(stage.rule);
+    if (stage.spared_until || state::spared_until(cluster, stage.index->name) > now)
+      spared.push_back(stage.index->name);
+    if (stage.left_alone == kDatedAhead) ahead.push_back(stage.index->name);
+  }
+  std::string why;
+  if (!spared.empty())
+    why += " These indices have just arrived or were written to, and are spared for now: " + listed(spared) + ".";
+  if (!ahead.empty()) why += " These indices are dated in the future: " + listed(ahead) + ".";
+  for (const IndexStage& stage : stages) {
+    if (stage.overruled == nullptr || !applied.insert(stage.overruled).second) continue;
+    why += fmt::format(" The rule for {} applies to no index, because the one for {} comes first.",
+                       stage.overruled->indices(), stage.rule->indices());
+  }
+  return why;
+}
+
 void carry_out(const View& view, Draft& draft, std::string& why) {
   if (must_wait(view)) {
     why = " The rules rest during a restore or a switch.";
@@ -169,6 +208,8 @@ void carry_out(const View& view, Draft& draft, std::string& why) {
     why = " " + stages.error().detail;
     return;
   }
+  note_spared(draft, *stages);
+  why = surprises_in(view.cluster(), *stages, view.now());
   roll_over(view, draft, *stages, why);
   move_between_tiers(view, draft, *stages, why);
   delete_due_indices(view, draft, *stages, why);

@@ -4,6 +4,8 @@
 
 #include <algorithm>
 
+#include "core/base/url.h"
+#include "core/commands/repositories.h"
 #include "core/events/event.pb.h"
 #include "core/model/content.h"
 #include "core/state/node_files.h"
@@ -72,11 +74,32 @@ void offer(const View& view, Draft& draft, const es::Parcels& parcels, const std
              {"These nodes have not fetched the changed files or keystore yet: " + listed(behind) + "." + why, {}});
 }
 
-void begin_reload(const View& view, Draft& draft) {
+/// People revoke the former keys when the operation has succeeded, so the buckets have to take the new ones.
+std::vector<es::SettingRequest> verifications(const View& view) {
+  const state::Operation* operation = view.input().operation;
+  std::vector<es::SettingRequest> requests;
+  if (operation == nullptr || !operation->request().has_keystore() || !view.cluster().spec().has_keystore()) return {};
+  for (const model::Repository& repository : view.cluster().repositories()) {
+    if (command::is_bucket_type(repository.type()))
+      requests.push_back({"POST", "/_snapshot/" + percent_encode(repository.name()) + "/_verify", {}});
+  }
+  return requests;
+}
+
+/// The requests of a run are sent together, so a run that only reloads comes before the one that verifies.
+std::string first_subject(const state::Cluster& cluster) { return std::to_string(cluster.files_seq()) + "-keys"; }
+
+void begin_reload(const View& view, Draft& draft, const state::PolicyRun* last) {
+  const state::Cluster& cluster = view.cluster();
+  std::vector<es::SettingRequest> requests = es::reload_requests(cluster.spec());
+  const std::vector<es::SettingRequest> checks = verifications(view);
+  const bool is_first = !checks.empty() && (last == nullptr || last->subject() != first_subject(cluster));
+  if (!is_first) requests.insert(requests.end(), checks.begin(), checks.end());
   std::vector<event::Event> events(1);
   events.front().mutable_policy_run_began()->set_policy(std::string(state::kPolicyNodeFiles));
-  events.front().mutable_policy_run_began()->set_subject(std::to_string(view.cluster().files_seq()));
-  for (es::SettingRequest& request : es::reload_requests(view.cluster().spec()))
+  events.front().mutable_policy_run_began()->set_subject(is_first ? first_subject(cluster)
+                                                                  : std::to_string(cluster.files_seq()));
+  for (es::SettingRequest& request : requests)
     events.push_back(intent_of(wanted_of(state::kReloadNodeFiles, request.path, request)));
   draft.act(action::kBeginPolicyRun, std::move(events));
 }
@@ -104,9 +127,11 @@ void keep_node_files(const View& view, Draft& draft) {
   const state::PolicyRun* run = last_run(cluster, state::kPolicyNodeFiles);
   if (run != nullptr && run->subject() == std::to_string(cluster.files_seq()))
     return end_reload(view, draft, *run, *parcels);
+  if (run != nullptr && !run->finished() && run->subject() == first_subject(cluster))
+    return finish_run(draft, *run, "");
   const auto behind = nodes_behind(view, *parcels);
   if (!behind) return;
-  behind->empty() ? begin_reload(view, draft) : offer(view, draft, *parcels, *behind);
+  behind->empty() ? begin_reload(view, draft, run) : offer(view, draft, *parcels, *behind);
 }
 
 }  // namespace esaas::reconcile

@@ -13,10 +13,11 @@ struct Artifact {
   std::string version = {};
   std::string uri = {};        ///< of the archive (tar.gz) that the agent fetches
   std::string sha256 = {};     ///< of the archive, 64 hexadecimal digits; empty: not checked
-  std::string directory = {};  ///< the folder that unpacking makes; empty: "kibana-" and the version
+  std::string directory = {};  ///< the folder that unpacking makes; empty: the vendor's
   std::string node =
       {};  ///< the Node.js program: a path on the agents, or within the folder; empty: bin/kibana finds it
   std::string elasticsearch = {};  ///< the version of Elasticsearch that it is the default for; empty: none
+  std::string image = {};          ///< in place of the archive
 };
 
 struct Catalogue {

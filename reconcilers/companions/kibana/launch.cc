@@ -51,6 +51,19 @@ void add_security(const std::string& user, bool is_plugin, companion::Values& va
   values["server_pem_file"] = companion::Value::text(is_secured ? "server.pem" : "");
 }
 
+/// Commands that set $home.
+std::string find_home(const Artifact& artifact, const std::string& program) {
+  const std::string& given = artifact.directory;
+  if (!artifact.image.empty()) return "home=" + es::shell_word(given.empty() ? "/usr/share/" + program : given) + "\n";
+  // The archives before Kibana 8 add their platform to the folder's name.
+  const std::string usual = es::shell_word(program + "-" + std::string(model::engine_number(artifact.version)));
+  const std::string folders = given.empty() ? usual + " " + usual + "-linux-*" : es::shell_word(given);
+  // An unpacked archive may be shared by tasks, and Kibana writes its bundles into it: each has a copy.
+  return "for home in " + folders +
+         "; do [ ! -d \"$home\" ] || break; done\nhome=$(readlink -f \"$home\")\n"
+         "if [ ! -w \"$home\" ]; then cp -r \"$home\" own && chmod -R u+w own && home=\"$PWD/own\"; fi\n";
+}
+
 }  // namespace
 
 const Artifact* choose(const Catalogue& catalogue, const std::string& version, const std::string& cluster_version) {
@@ -74,15 +87,18 @@ Result<model::LaunchSpec> render_launch(const LaunchInput& input, const Catalogu
   const std::string& version = artifact->version;
   const std::string engine(model::engine_product(version));
   const std::string program = engine == "opensearch" ? "opensearch-dashboards" : "kibana";
-  const std::string home =
-      artifact->directory.empty() ? program + "-" + std::string(model::engine_number(version)) : artifact->directory;
-  model::CompanionKind kind{.source = {.uri = artifact->uri, .sha256 = artifact->sha256},
+  model::CompanionKind kind{.source = {.uri = artifact->uri, .sha256 = artifact->sha256, .image = artifact->image},
                             .files = {{"kibana.yml", kSettingsFile}},
                             .kill_grace_ms = kKillGraceMs};
   std::string& command = kind.command;
-  // An unpacked archive may be shared by tasks, and Kibana writes its bundles into it: each has a copy.
-  command = fmt::format("mkdir -p data\nhome=$(readlink -f {})\n", es::shell_word(home)) +
-            "if [ ! -w \"$home\" ]; then cp -r \"$home\" own && chmod -R u+w own && home=\"$PWD/own\"; fi\n";
+  command = "mkdir -p data\n" + find_home(*artifact, program);
+  // Without security the bundled plugin would guard the status, and show a login that cannot succeed. It refuses its
+  // own setting where it is not installed.
+  if (engine == "opensearch" && input.user.empty()) {
+    command +=
+        "if [ -d \"$home\"/plugins/securityDashboards ]; then echo 'opensearch_security.enabled: false' >> kibana.yml; "
+        "fi\n";
+  }
   const std::uint32_t heap = std::max(input.resources.mem_mib() * 3 / 4, kHeapMibMin);
   if (artifact->node.empty()) {
     command += fmt::format("NODE_OPTIONS=--max-old-space-size={}\nexport NODE_OPTIONS\n", heap) +

@@ -134,6 +134,11 @@ constexpr std::string_view kInstallPlugin =
     R"(line=$(printf '%s' "$line" | tr -c 'A-Za-z0-9 ._:/()[]-' ' ' | tr -s ' ' | cut -c 1-200); )"
     R"(echo "@ATTRIBUTE@: \"$1: $line\"" >> conf/@PRODUCT@.yml; } && )";
 
+/// EKS sets the variable in the Pods of a service account that has a role.
+constexpr std::string_view kLinkWebIdentity =
+    R"({ [ -z "$AWS_WEB_IDENTITY_TOKEN_FILE" ] || { mkdir -p conf/repository-s3 && )"
+    R"(ln -sf "$AWS_WEB_IDENTITY_TOKEN_FILE" conf/repository-s3/aws-web-identity-token-file; }; } && )";
+
 /// Runs what is in brackets before it as `$node`, and looks for a socket of that process, or of its child (8.x on),
 /// that listens on the HTTP port: neighbours on other addresses of the machine may have the same one. /proc needs no
 /// tool that an agent could lack.
@@ -249,6 +254,7 @@ Result<model::LaunchSpec> LaunchDialect::render(const LaunchInput& input, const 
   if (input.is_rehearsal && !plugins.empty()) command += "[ -z \"$failed\" ] && ";
   command += security(input);
   command += node_files_command(input);
+  if (model::is_scheduled(input.place) && can::kLinkedWebIdentity.contains(input.version)) command += kLinkWebIdentity;
   command += before_start();
   // A killed node acknowledges nothing more, and its synced translog has what it acknowledged before.
   const bool is_killed_outright = can::kLoseWritesInShutdown.contains(input.version);

@@ -30,6 +30,12 @@ mv conf/next/@PRODUCT@.keystore conf/ && rm -r conf/next ) &&
 printf %s "$ESAAS_FILES_0$ESAAS_FILES_1$ESAAS_FILES_2$ESAAS_FILES_3$ESAAS_FILES_4" | put_files &&
 unset ESAAS_FILES_0 ESAAS_FILES_1 ESAAS_FILES_2 ESAAS_FILES_3 ESAAS_FILES_4 && )sh";
 
+/// The node reads the file once. A value is one quoted line, so it cannot add a setting.
+constexpr std::string_view kKeysIntoSettings =
+    R"sh(put_keystore() { chmod 600 conf/elasticsearch.yml && { tr , '\n'; echo; } |
+while IFS=: read -r name text; do [ -n "$text" ] || continue
+echo "$name: '$(printf %s "$text" | base64 -d | tr -d '\000-\037\\' | sed "s/'/''/g")'"; done >> conf/elasticsearch.yml; } && )sh";
+
 constexpr std::string_view kFirstKeystore =
     R"sh({ [ -n "$ESAAS_KEYSTORE" ] || { echo "ERROR: The controller could not read the keystore: see its log." >&2; exit 1; }; } &&
 (umask 077 && echo "${ESAAS_KEYSTORE%%,*}" > conf/seal.key) && printf %s "$ESAAS_KEYSTORE" | put_keystore && unset ESAAS_KEYSTORE && )sh";
@@ -37,9 +43,9 @@ constexpr std::string_view kFirstKeystore =
 /// The tag is checked before anything is decrypted (runtime/tls/seal.h). No secret is an argument of a process.
 constexpr std::string_view kLoop =
     R"sh((umask 077 && echo "user = \"@USER@:$ESAAS_FILES_PASSWORD\"" > conf/files.curl) &&
-unset ESAAS_FILES_PASSWORD && { ( have=@SEQ@
+unset ESAAS_FILES_PASSWORD && { ( have=@SEQ@ kinds='@KINDS@'
 command -v curl > /dev/null || { echo "ERROR: Without curl, this node gets changed files only by a restart." >&2; exit; }
-ask() { target=$1; shift; curl --silent --fail --max-time 20 --noproxy '*' @ACCESS@ "$@" @URL@"$target"; }
+ask() { target=$1; shift; curl --silent --fail --max-time 20 --noproxy '*' @ACCESS@ "$@" @URL@"$kind"@STEM@"$target"; }
 part() { sed -n "s/.*\"$1=\([^\"]*\)\".*/\1/p" conf/parcel; }
 digest() { sha256sum | cut -c 1-64; }
 unseal() { [ -f conf/seal.key ] || return 0; sealed=$(part sealed)
@@ -48,11 +54,13 @@ plain=$(printf %s "${sealed#*.}" | base64 -d | openssl enc -d -aes-256-cbc -pbkd
 printf %s "$plain" | put_keystore; }
 offered() { sed -n 's/.*"@SEQ_PREFIX@\([0-9]\{1,18\}\)".*/\1/p'; }
 while sleep 3 && kill -0 $$ 2>/dev/null; do
-seq=$(ask 'parcel?filter_path=*.index_patterns,*.template' | offered)
+for kind in $kinds; do seq=$(ask 'parcel?filter_path=*.index_patterns,*.template,*.*._meta' | offered); [ -z "$seq" ] || break; done
+receipt=@RECEIPT@
+if [ -n "$seq" ] && [ $kind != _template ]; then kinds=$kind receipt='{"template":{},"_meta":'$receipt}; fi
 [ -n "$seq" ] && [ "$seq" -ge @SEQ@ ] && [ "$seq" != "$have" ] && ask parcel > conf/parcel || continue
 [ "$(offered < conf/parcel)" = "$seq" ] || continue
 if part files | put_files && unseal; then
-ask of-@NODE@ -o /dev/null -X PUT -H 'Content-Type: application/json' -d @RECEIPT@ && have=$seq
+ask of-@NODE@ -o /dev/null -X PUT -H 'Content-Type: application/json' -d "$receipt" && have=$seq
 else echo "ERROR: The changed files or keystore could not be unpacked. That needs openssl." >&2; sleep 60; fi
 done ) & } && )sh";
 
@@ -84,13 +92,16 @@ void add_files(const model::Content& content, model::LaunchSpec& launch) {
 std::string node_files_command(const LaunchInput& input) {
   if (!input.files_seq && !input.has_keystore) return {};
   std::string text = replaced(std::string(kUnpack), "@PRODUCT@", model::engine_product(input.version));
+  if (input.has_keystore && can::kKeysInSettings.contains(input.version)) text += kKeysIntoSettings;
   if (input.has_keystore) text += kFirstKeystore;
   if (!input.files_seq) return text;
-  const std::string url =
-      fmt::format("{}://{}:{}/_template/{}", input.secure ? "https" : "http", model::address_of(input.place),
-                  input.place.http_port(), node_files_stem(input.created_seq));
+  const std::string url = fmt::format("{}://{}:{}/", input.secure ? "https" : "http", model::address_of(input.place),
+                                      input.place.http_port());
   std::string loop = replaced(std::string(kLoop), "@SEQ@", std::to_string(*input.files_seq));
   loop = replaced(loop, "@SEQ_PREFIX@", kFilesSeqPrefix);
+  loop = replaced(loop, "@KINDS@",
+                  can::kRefuseLegacyTemplates.contains(input.version) ? "_component_template _template" : "_template");
+  loop = replaced(loop, "@STEM@", "/" + node_files_stem(input.created_seq));
   loop = replaced(loop, "@USER@", state::kFilesUser);
   loop = replaced(loop, "@ACCESS@", input.secure ? "--cacert conf/ca.crt --config conf/files.curl" : "");
   loop = replaced(loop, "@RECEIPT@", "'" + template_head(input.version, "'$seq'") + "}'");

@@ -154,7 +154,7 @@ std::string path_of(const model::ContentItem& item) {
 }
 
 Found find_definition(const reconcile::Observation& seen, const model::ContentItem& item) {
-  if (model::is_file(item)) return {.is_known = true, .body = item.body()};
+  if (!model::is_in_engine(item)) return {.is_known = true, .body = item.body()};
   const auto answer = seen.definitions.find(path_of(item));
   if (answer == seen.definitions.end()) return {};
   const auto parsed = parse_object(answer->second.empty() ? "{}" : answer->second);
@@ -190,6 +190,7 @@ std::string drift_of(const model::ContentItem& item, const Found& found, const r
 
 std::optional<SettingRequest> put_request(const model::ContentItem& item, const Found& found,
                                           const reconcile::Observation& seen, std::string_view version) {
+  if (!model::is_in_engine(item)) return std::nullopt;
   if (!is_alias(item)) return SettingRequest{"PUT", path_of(item), item.body()};
   if (!rolls_over(item)) return alias_request(item.name(), model::body_of(item), found);
   if (found.takes_writes || (found.body && !can::kWriteAliases.contains(version))) return std::nullopt;
@@ -201,7 +202,7 @@ std::optional<SettingRequest> put_request(const model::ContentItem& item, const 
 
 std::optional<SettingRequest> removal_request(const model::ContentItem& item, const Found& found) {
   // Without the alias, the next write would create an index of its name.
-  if (!found.body || rolls_over(item)) return std::nullopt;
+  if (!found.body || rolls_over(item) || !model::is_in_engine(item)) return std::nullopt;
   if (is_alias(item)) return alias_request(item.name(), json::object(), found);
   return SettingRequest{"DELETE", path_of(item), {}};
 }

@@ -25,7 +25,7 @@ bool is_own_client(const boost::json::value& client) {
   const std::string_view uri = string_at(client, {"last_uri"});
   if (agent == kControllerName || !string_at(client, {"x_forwarded_for"}).empty()) return true;
   if (agent.empty() && (uri.empty() || uri == "/" || uri == kSecurityHealthPath)) return true;
-  return uri.starts_with("/_template/") && uri.contains(kNodeFilesPrefix);
+  return (uri.starts_with("/_template/") || uri.starts_with("/_component_template/")) && uri.contains(kNodeFilesPrefix);
 }
 
 std::string host_of_client(const boost::json::value& client) {

@@ -8,6 +8,7 @@
 #include <ranges>
 
 #include "core/model/index_origin.h"
+#include "core/model/repository_settings.h"
 #include "reconcilers/engines/rest/json_reading.h"
 #include "reconcilers/plan/voter_id.h"
 
@@ -339,6 +340,13 @@ Result<std::vector<model::Repository>> parse_repositories(const json::object& me
     repository.set_location(location_of(*settings));
     if (const auto client = string_at(*settings, {"client"}); !client.empty())
       repository.set_client(std::string(client));
+    for (const std::string_view key : model::kRepositorySettings) {
+      const std::string text = without_credentials(string_at(*settings, {key}));
+      if (text.empty() || text.contains('@') || repository.type() == "fs" || repository.type() == "url") continue;
+      model::Setting& setting = *repository.add_settings();
+      setting.set_key(std::string(key));
+      setting.set_value(text);
+    }
     repository.set_read_only(repository.type() == "url" || string_at(*settings, {"readonly"}) == "true");
   }
   std::size_t bytes = 0;

@@ -7,6 +7,7 @@
 #include "core/base/text.h"
 #include "core/model/capabilities.h"
 #include "core/model/content.h"
+#include "core/state/node_facts.h"
 #include "reconcilers/engines/launch/node_files.h"
 #include "reconcilers/engines/rest/json_reading.h"
 #include "reconcilers/engines/rest/observation_parser.h"
@@ -19,8 +20,17 @@ namespace json = boost::json;
 
 constexpr std::size_t kReasonBytesMax = 500;
 
+/// No template of the owner can block a component template. Nodes that an earlier ESaaS started do not look there.
+bool uses_components(const state::Cluster& cluster) {
+  return can::kRefuseLegacyTemplates.contains(cluster.spec().version()) &&
+         std::ranges::none_of(cluster.nodes(), [](const state::Node& node) {
+           const model::LaunchInputs& inputs = node.task().inputs();
+           return state::may_run(node) && inputs.has_files_seq() && !inputs.reads_component_parcels();
+         });
+}
+
 std::string templates_path(const state::Cluster& cluster) {
-  return "/_template/" + node_files_stem(cluster.created_seq());
+  return (uses_components(cluster) ? "/_component_template/" : "/_template/") + node_files_stem(cluster.created_seq());
 }
 
 bool has_files(const model::ClusterSpec& spec) { return !model::files_in(spec.content().items()).empty(); }
@@ -36,7 +46,8 @@ std::string reason_of(const json::value& error) {
 }  // namespace
 
 std::string parcels_path(const state::Cluster& cluster) {
-  return templates_path(cluster) + "*?filter_path=*.index_patterns,*.template";
+  return templates_path(cluster) +
+         "*?filter_path=" + (uses_components(cluster) ? "*.name,**._meta" : "*.index_patterns,*.template");
 }
 
 std::optional<Parcels> parcels_in(const state::Cluster& cluster, const reconcile::Observation& seen) {
@@ -46,11 +57,15 @@ std::optional<Parcels> parcels_in(const state::Cluster& cluster, const reconcile
   const std::string pattern = fmt::format("\"{}{}\"", kFilesSeqPrefix, cluster.files_seq());
   const json::value templates = parse_object(answer->second).value_or(nullptr);
   Parcels parcels;
-  for (const auto& [name, body] : object_at(templates)) {
+  const auto add = [&](std::string_view name, const json::value& body) {
     parcels.has_any = true;
-    if (!json::serialize(body).contains(pattern)) continue;
+    if (!json::serialize(body).contains(pattern)) return;
     if (name == stem + "parcel") parcels.is_offered = true;
     if (name.starts_with(stem + "of-")) parcels.receipts.emplace(name.substr(stem.size() + 3));
+  };
+  for (const json::value& one : array_at(templates, {"component_templates"})) add(text_at(one, {"name"}), one);
+  for (const auto& [name, body] : object_at(templates)) {
+    if (body.is_object()) add(name, body);
   }
   return parcels;
 }
@@ -64,16 +79,19 @@ std::string parcel_subject(const state::Cluster& cluster) {
 /// The filter of an alias is the one place in which every engine keeps any text without looking at it.
 SettingRequest parcel_request(const state::Cluster& cluster) {
   const model::ClusterSpec& spec = cluster.spec();
-  return {
-      "PUT", templates_path(cluster) + "parcel",
-      fmt::format(R"({},"aliases":{{"esaas-files":{{"filter":{{"terms":{{"parts":["files={}","sealed={}"]}}}}}}}}}})",
-                  template_head(spec.version(), std::to_string(cluster.files_seq())), packed_files(spec.content()),
-                  spec.has_keystore() ? kHashPlaceholder : "")};
+  const std::string aliases =
+      fmt::format(R"("aliases":{{"esaas-files":{{"filter":{{"terms":{{"parts":["files={}","sealed={}"]}}}}}}}})",
+                  packed_files(spec.content()), spec.has_keystore() ? kHashPlaceholder : "");
+  const std::string head = template_head(spec.version(), std::to_string(cluster.files_seq()));
+  return {"PUT", templates_path(cluster) + "parcel",
+          uses_components(cluster) ? fmt::format(R"({{"_meta":{}}},"template":{{{}}}}})", head, aliases)
+                                   : head + "," + aliases + "}"};
 }
 
 std::vector<SettingRequest> reload_requests(const model::ClusterSpec& spec) {
   std::vector<SettingRequest> requests;
-  if (spec.has_keystore()) requests.push_back({"POST", "/_nodes/reload_secure_settings", {}});
+  if (spec.has_keystore() && can::kReloadKeystore.contains(spec.version()))
+    requests.push_back({"POST", "/_nodes/reload_secure_settings", {}});
   if (has_files(spec) && can::kReloadAnalyzers.contains(spec.version())) {
     const bool is_plugin = can::kSecurityPlugin.contains(spec.version());
     requests.push_back(

@@ -139,7 +139,8 @@ std::string initial_shards_body(std::string_view value) {
 }
 
 std::string repository_body(const std::string& location, bool read_only, const std::string& type,
-                            const std::string& client) {
+                            const std::string& client,
+                            const google::protobuf::RepeatedPtrField<model::Setting>& further) {
   boost::json::object settings;
   if (type.empty() || type == "fs") {
     settings["location"] = location;
@@ -148,6 +149,7 @@ std::string repository_body(const std::string& location, bool read_only, const s
     settings[type == "azure" ? "container" : "bucket"] = location.substr(0, slash);
     if (slash != std::string::npos) settings["base_path"] = location.substr(slash + 1);
     if (!client.empty()) settings["client"] = client;
+    for (const model::Setting& setting : further) settings[setting.key()] = setting.value();
   }
   if (read_only) settings["readonly"] = true;
   return boost::json::serialize(

@@ -66,7 +66,8 @@ std::string empty_primaries_body(const std::vector<reconcile::ShardName>& shards
 
 /// PUT /_snapshot/REPOSITORY: on a file system that all nodes share, or with a `type` in a bucket.
 std::string repository_body(const std::string& location, bool read_only = false, const std::string& type = {},
-                            const std::string& client = {});
+                            const std::string& client = {},
+                            const google::protobuf::RepeatedPtrField<model::Setting>& further = {});
 
 /// PUT /_snapshot/REPOSITORY/SNAPSHOT and POST .../_restore. No indices: all.
 std::string snapshot_body(const std::vector<std::string>& indices, bool include_global_state);

@@ -21,7 +21,9 @@ void add_rule(const model::LifecycleRule& rule, const std::vector<IndexStage>& s
   std::map<std::string, Sentences> left_alone;
   std::uint64_t documents = 0;
   std::size_t selected = 0;
+  std::map<std::string, Sentences> overruled;
   for (const IndexStage& stage : stages) {
+    if (stage.overruled == &rule) overruled[stage.rule->indices()].push_back(stage.index->name);
     if (stage.rule != &rule) continue;
     ++selected;
     if (stage.rolls_over) rolled.push_back(stage.rollover_name);
@@ -32,6 +34,8 @@ void add_rule(const model::LifecycleRule& rule, const std::vector<IndexStage>& s
   }
   told.push_back(
       fmt::format("The rule for {} selects {} {}.", rule.indices(), selected, selected == 1 ? "index" : "indices"));
+  for (const auto& [winner, names] : overruled)
+    told.push_back(fmt::format("The earlier rule for {} decides about {}.", winner, listed(names)));
   if (!deleted.empty()) {
     told.push_back(fmt::format("{}, with {} {}: {}.",
                                rule.has_repository() ? "Deleted after a snapshot" : "Deleted at once and for good",
@@ -76,6 +80,9 @@ Sentences lifecycle_changes(state::Cluster cluster, const Observation* seen, Tim
   Sentences told;
   if (std::string rests = why_lifecycle_rests(cluster); !rests.empty()) told.push_back(std::move(rests));
   for (const model::LifecycleRule& rule : rules) add_rule(rule, *stages, told);
+  Sentences kept;
+  for (const IndexInfo* index : indices_without_rule(*seen, *stages)) kept.push_back(index->name);
+  if (!kept.empty()) told.push_back("No rule selects these indices, so they are kept for ever: " + listed(kept) + ".");
   if (impact.deleted.empty()) told.emplace_back("No index is deleted now.");
   return told;
 }
@@ -85,7 +92,7 @@ Sentences content_changes(const state::Cluster& cluster, const model::ContentIte
   Sentences unread;
   for (const model::ContentItem& item : wanted) {
     std::optional<std::string> drift = seen == nullptr ? std::nullopt : content_drift(item, *seen);
-    if (const auto* before = model::find_item(cluster.spec().content().items(), item); model::is_file(item))
+    if (const auto* before = model::find_item(cluster.spec().content().items(), item); !model::is_in_engine(item))
       drift = before == nullptr ? "is missing" : before->body() == item.body() ? "" : "has another text";
     if (!drift) {
       unread.push_back(model::title_of(item));
@@ -111,7 +118,9 @@ Sentences content_changes(const state::Cluster& cluster, const model::ContentIte
 
 Questions questions_about(const state::Cluster& cluster, const model::Request& request, Questions questions) {
   if (request.has_lifecycle()) questions.uses_in = cluster.spec().version();
-  for (const model::ContentItem& item : request.content().items()) questions.definitions.push_back(es::path_of(item));
+  for (const model::ContentItem& item : request.content().items()) {
+    if (model::is_in_engine(item)) questions.definitions.push_back(es::path_of(item));
+  }
   return questions;
 }
 

@@ -7,6 +7,7 @@
 #include "reconcilers/nodes/restarts/upgrade_obstacles.h"
 #include "reconcilers/nodes/rules/node_rules.h"
 #include "reconcilers/plan/requests/index_patterns.h"
+#include "reconcilers/plan/requests/restored_names.h"
 
 namespace esaas::reconcile {
 namespace {
@@ -42,11 +43,12 @@ std::optional<RestoreOutlook> outlook_of(const model::RestoreSnapshot& wanted, c
       const bool is_of_stream = of_data_stream.match(index);
       if (!is_of_stream && !pattern.match(index)) continue;
       is_there = true;
-      const auto here = std::ranges::lower_bound(seen->indices, index, {}, &IndexInfo::name);
-      if (here == seen->indices.end() || here->name != index) continue;
-      if (!here->open) outlook.closed.insert(index);
+      const std::string restored = restored_name(wanted, index);
+      const auto here = std::ranges::lower_bound(seen->indices, restored, {}, &IndexInfo::name);
+      if (here == seen->indices.end() || here->name != restored) continue;
+      if (!here->open) outlook.closed.insert(restored);
       // Open indices with a dot may be left out.
-      if (here->open && (is_of_stream || !index.starts_with('.'))) outlook.open = index;
+      if (here->open && (is_of_stream || !restored.starts_with('.'))) outlook.open = restored;
     }
     if (!is_there) outlook.lacks = "snapshot " + wanted.snapshot() + " has no index " + name;
   }

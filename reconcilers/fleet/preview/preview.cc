@@ -15,6 +15,7 @@
 #include "reconcilers/fleet/preview/consequences.h"
 #include "reconcilers/fleet/preview/contents_outlook.h"
 #include "reconcilers/fleet/preview/deletions.h"
+#include "reconcilers/fleet/preview/log_path.h"
 #include "reconcilers/fleet/preview/outlook.h"
 #include "reconcilers/fleet/preview/proxy_addresses.h"
 #include "reconcilers/fleet/preview/restart_time.h"
@@ -76,6 +77,7 @@ class Previewer {
     if (request_.has_policies()) judge_policies();
     if (request_.has_restore_snapshot()) judge_restore();
     judge_obstacles();
+    tell_all(log_path_warnings(before_, request_));
     judge_data();
     judge_time();
     if (request_.proxies().count() > 0) judge_proxies();
@@ -172,6 +174,10 @@ class Previewer {
     if (request_.restore_snapshot().global_state()) impact_.reversible = false;
     if (!outlook) return;
     if (!outlook->lacks.empty()) tell("Check the names: " + outlook->lacks + ".");
+    if (outlook->open.starts_with(".ds-")) {
+      return would_fail("It would fail, because index " + outlook->open +
+                        " of a data stream is open. Restore it under another name, with --prefix.");
+    }
     if (!outlook->open.empty()) {
       return would_fail("It would fail, because index " + outlook->open +
                         " is open. Close it first: esaas cluster indices close " + before_.name() + " " +
@@ -189,6 +195,8 @@ class Previewer {
       std::ranges::move(upgrade_obstacles(before_, *given_.seen, request_.upgrade().version()),
                         std::back_inserter(result_.obstacles));
     }
+    if (std::string missing = missing_bucket_plugin(before_, request_, *given_.seen); !missing.empty())
+      would_fail(missing);
     // An open operation may be about to register it.
     const std::string& repository = repository_named_by(request_);
     if (!repository.empty() && before_.side_operations().empty() && !contains(given_.seen->repositories, repository))
@@ -273,7 +281,7 @@ std::optional<Questions> questions_for(const state::Cluster& cluster, std::span<
     looks |=
         may_stop_engine_nodes(cluster, request) || request.has_close_indices() || !repository_named_by(request).empty();
     questions.stores |= moves_what_nodes_keep(request);
-    questions.nodes |= request.has_scale() || request.has_resize();
+    questions.nodes |= request.has_scale() || request.has_resize() || request.register_repository().has_type();
     questions = questions_about(cluster, request, std::move(questions));
     if (request.has_restore_snapshot())
       questions.snapshots.emplace_back(request.restore_snapshot().repository(), request.restore_snapshot().snapshot());

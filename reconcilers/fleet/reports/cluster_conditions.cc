@@ -17,6 +17,7 @@
 #include "core/state/transfers.h"
 #include "reconcilers/fleet/reports/conditions.h"
 #include "reconcilers/fleet/reports/hold_conditions.h"
+#include "reconcilers/fleet/reports/log_conditions.h"
 #include "store/views/campaign_sentences.h"
 
 namespace esaas::reports {
@@ -71,6 +72,7 @@ class ClusterCheck {
     report_alerts(cluster_.monitoring(), situation_.now, reporter_);
     for (const state::Scaler& scaler : cluster_.monitoring().scalers()) check_scaler(scaler);
     check_authority();
+    report_logs(situation_, cluster_, reporter_);
     report_freezes(cluster_.calendar(), situation_.now, reporter_);
     for (const PlannedWork::Entry& entry : situation_.planned->of(cluster_)) add_planned(entry);
   }

@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "core/signals/log_readings.h"
 #include "reconcilers/fleet/reports/condition.h"
 #include "reconcilers/fleet/reports/findings.h"
 #include "reconcilers/fleet/reports/gaps.h"
@@ -38,6 +39,8 @@ struct Situation {
   std::shared_ptr<const PlannedWork> planned = std::make_shared<PlannedWork>(fleet.head);
   std::optional<loop::ControllerStatus> status = {};  ///< nothing: of the past
   std::optional<InstallationFacts> installation = {};
+  /// Never gives null. Absent: nothing is measured, or the situation is of the past.
+  std::function<std::shared_ptr<const signals::LogReadings>(const state::Cluster&)> log_readings = nullptr;
 
   [[nodiscard]] bool is_of_a_standby() const { return status && status->mesos_problem == "standby"; }
 };

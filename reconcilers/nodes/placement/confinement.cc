@@ -6,6 +6,7 @@
 
 #include "core/base/paths.h"
 #include "core/events/event.pb.h"
+#include "reconcilers/companions/values.h"
 #include "reconcilers/engines/launch/shell_text.h"
 
 namespace esaas::reconcile {
@@ -122,12 +123,15 @@ void confine(const View& view, bool is_engine, event::TaskLaunchIntended& launch
   model::LaunchSpec& spec = *launch.mutable_launch();
   if (spec.has_container()) return confine_image(view, launch);
   const es::Artifact* artifact = is_engine ? view.settings().catalogue.find(launch.inputs().version()) : nullptr;
-  const bool has_snapshots = artifact != nullptr && !artifact->repository_root.empty();
+  std::string folder;
+  if (artifact != nullptr && !artifact->repository_root.empty())
+    folder = normal_path(artifact->repository_root, state::unshared_tenant_name(view.cluster()));
+  for (const model::EnvironmentVariable& variable : spec.environment()) {
+    if (variable.name() == companion::kFolderVariable) folder = variable.value();
+  }
   const state::Isolation& isolation = view.settings().isolation;
-  const std::string snapshots =
-      has_snapshots ? normal_path(artifact->repository_root, state::unshared_tenant_name(view.cluster())) : "";
   if (isolation.firewall) launch.mutable_inputs()->set_network_group(state::network_group_of(view.cluster()));
-  spec.set_command(confined_command(spec.command(), isolation, snapshots, launch.inputs().network_group()));
+  spec.set_command(confined_command(spec.command(), isolation, folder, launch.inputs().network_group()));
   launch.mutable_inputs()->set_confined(true);
 }
 

@@ -1,9 +1,13 @@
 #include "reconcilers/nodes/proxies/companions.h"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <chrono>
 
+#include "core/base/paths.h"
 #include "core/model/address.h"
+#include "core/state/companions.h"
 #include "core/state/fleet_state.h"
 #include "core/state/launch_inputs.h"
 #include "core/state/security.h"
@@ -85,6 +89,17 @@ Result<model::LaunchSpec> render_kibana(const View& view, const Node& node, mode
   return kibana::render_launch(input, view.settings().kibana);
 }
 
+/// A cluster that reuses a name must not resume from the checkpoints of the former one.
+std::string lasting_folder(const View& view, const Node& node, const model::CompanionKind& kind,
+                           const model::Companion& wanted) {
+  const state::Cluster& cluster = view.cluster();
+  const std::string installation = view.input().fleet == nullptr ? "" : view.input().fleet->head.installation();
+  const std::string owner =
+      kind.sibling_kind.empty() ? node.group() : std::string(state::parameter_of(wanted, model::kSiblingParameter));
+  return normal_path(kind.folder_root, fmt::format("{}/{}/{}.{}/{}", state::unshared_tenant_name(cluster), installation,
+                                                   cluster.name(), cluster.created_seq(), owner));
+}
+
 /// The configuration may have changed since the companion was accepted.
 Result<model::LaunchSpec> render_kind(const View& view, const Node& node, model::LaunchInputs& inputs,
                                       const model::Place& place) {
@@ -104,11 +119,20 @@ Result<model::LaunchSpec> render_kind(const View& view, const Node& node, model:
       return fail(ErrorCode::kNotFound,
                   "The configuration has no Kafka " + wanted.kafka().name() + " for this tenant.");
     }
+    if (kind->has_artifact && kafka->shares_credentials())
+      return fail(ErrorCode::kConflict, "Other tenants now share the credentials of Kafka " + kafka->name + ".");
     instance.kafka = *kafka;
   }
+  if (!kind->folder_root.empty()) instance.folder = lasting_folder(view, node, *kind, wanted);
   ESAAS_TRY(instance.upstream, wanted_upstream(view, node));
   *inputs.mutable_upstream() = instance.upstream;
-  return companion::render_launch(*kind, companion::values_of(*kind, instance));
+  ESAAS_TRY(model::LaunchSpec spec, companion::render_launch(*kind, companion::values_of(*kind, instance)));
+  if (spec.has_container() && !kind->folder_root.empty()) {
+    model::EnvironmentVariable& mounted = *spec.add_environment();
+    mounted.set_name("ESAAS_REPOSITORIES");  // the host's folder that a container gets
+    mounted.set_value(normal_path(kind->folder_root, state::unshared_tenant_name(view.cluster())));
+  }
+  return spec;
 }
 
 Result<model::LaunchSpec> render_at(const View& view, const Node& node, model::LaunchInputs& inputs,

@@ -38,7 +38,10 @@ std::optional<Grant> grant_of(const View& view, const state::Cluster& owner, con
   const auto* kind = model::find_companion_kind(view.settings().companions.get(), group.companion().kind());
   if (kind == nullptr || kind->access == model::CompanionAccess::kNone || group.count() == 0) return std::nullopt;
   std::string indices = companion::parameter_value(*kind, group.companion(), kind->index_parameter) + "*";
-  const Hash hash = blake2b_256(fmt::format("{} {} {}", owner.created_seq(), static_cast<int>(kind->access), indices));
+  // The role of indexers has gained rights, and a role is written only under a new name.
+  const char* revision = kind->access == model::CompanionAccess::kIndex ? " 2" : "";
+  const Hash hash =
+      blake2b_256(fmt::format("{} {} {}{}", owner.created_seq(), static_cast<int>(kind->access), indices, revision));
   return Grant{fmt::format("esaas-companion-{}-{:.8}", group.name(), to_hex(to_bytes(hash))), kind->access,
                std::move(indices)};
 }
@@ -61,12 +64,18 @@ Privileges privileges_of(model::CompanionAccess access) {
       return {R"("create_index","index","read","indices:admin/auto_create","indices:admin/mapping/auto_put",)"
               R"("indices:admin/refresh*")",
               R"("create_index","index","read","indices:admin/mapping/auto_put","indices:admin/refresh*")",
-              R"(,"indices:data/write/bulk")"};
+              R"(,"indices:data/write/bulk","indices:data/read/scroll*")"};
     case model::CompanionAccess::kSearch:
       return {R"("read","view_index_metadata","indices:admin/analyze*")",
               R"("read","indices:admin/get","indices:admin/mappings/*get*","indices:admin/aliases/get",)"
               R"("indices:admin/analyze*","indices:admin/validate/query*")",
               R"(,"cluster_composite_ops_ro")"};
+    case model::CompanionAccess::kReadWrite:
+      return {R"("create_index","read","write","view_index_metadata","auto_configure","indices:admin/refresh*")",
+              R"("create_index","crud","indices:admin/get","indices:admin/exists","indices:admin/mappings/*get*",)"
+              R"("indices:admin/mapping/auto_put","indices:admin/aliases/get","indices:admin/refresh*",)"
+              R"("indices:admin/shards/search_shards")",
+              R"(,"cluster_composite_ops_ro","indices:data/write/bulk","indices:data/read/scroll*")"};
     case model::CompanionAccess::kFiles:
       return {R"("view_index_metadata")", R"("indices:admin/aliases/get")", R"(,"cluster_manage_index_templates")"};
     case model::CompanionAccess::kKibana:
@@ -79,20 +88,25 @@ Privileges privileges_of(model::CompanionAccess access) {
 std::string role_body(const Grant& grant, bool is_plugin) {
   boost::json::array names;
   names.emplace_back(grant.indices);
-  if (grant.access == model::CompanionAccess::kIndex) names.emplace_back(companion::kRejectedPrefix + grant.indices);
+  std::string of_rejections;
+  if (grant.access == model::CompanionAccess::kIndex) {
+    of_rejections = fmt::format(R"(,{{"{}":[{}],"{}":["delete"]}})", is_plugin ? "index_patterns" : "names",
+                                serialize(names.emplace_back(companion::kRejectedPrefix + grant.indices)),
+                                is_plugin ? "allowed_actions" : "privileges");
+  }
   const Privileges privileges = privileges_of(grant.access);
   if (!is_plugin) {
-    return fmt::format(R"({{"cluster":["monitor"{}],"indices":[{{"names":{},"privileges":["monitor",{}]}}]}})",
+    return fmt::format(R"({{"cluster":["monitor"{}],"indices":[{{"names":{},"privileges":["monitor",{}]}}{}]}})",
                        grant.access == model::CompanionAccess::kFiles ? R"(,"manage_index_templates")" : "",
-                       serialize(names), privileges.of_x_pack);
+                       serialize(names), privileges.of_x_pack, of_rejections);
   }
   const char* tenants =
       grant.access != model::CompanionAccess::kKibana
           ? ""
           : R"("tenant_permissions":[{"tenant_patterns":["global_tenant"],"allowed_actions":["kibana_all_write"]}],)";
   return fmt::format(R"({{{}"cluster_permissions":["cluster_monitor"{}],)"
-                     R"("index_permissions":[{{"index_patterns":{},"allowed_actions":["indices_monitor",{}]}}]}})",
-                     tenants, privileges.of_plugin_in_cluster, serialize(names), privileges.of_plugin);
+                     R"("index_permissions":[{{"index_patterns":{},"allowed_actions":["indices_monitor",{}]}}{}]}})",
+                     tenants, privileges.of_plugin_in_cluster, serialize(names), privileges.of_plugin, of_rejections);
 }
 
 std::string user_body(const Grant& grant, bool is_plugin) {

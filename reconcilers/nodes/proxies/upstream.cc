@@ -6,6 +6,7 @@
 #include "core/model/address.h"
 #include "core/model/companion_kind.h"
 #include "core/model/engine.h"
+#include "core/state/companions.h"
 #include "core/state/following.h"
 #include "core/state/launch_inputs.h"
 #include "core/state/security.h"
@@ -50,6 +51,20 @@ bool consumes_kafka(const state::Cluster& cluster, const state::Node& node) {
   return group != nullptr && group->companion().has_kafka();
 }
 
+/// One that is about to stop counts: during an update it still runs the job, and its successor waits for that to end.
+Result<void> add_siblings(const View& view, const model::NodeGroup& group, model::Upstream& upstream) {
+  const auto* kind = model::find_companion_kind(view.settings().companions.get(), group.companion().kind());
+  if (kind == nullptr || kind->sibling_kind.empty()) return {};
+  const std::string name(state::parameter_of(group.companion(), model::kSiblingParameter));
+  for (const state::Node& other : view.cluster().nodes()) {
+    if (other.group() == name && other.task().state() == model::TASK_STATE_RUNNING &&
+        other.task().inputs().definition().companion().kind() == kind->sibling_kind)
+      upstream.add_siblings(host_and_port(other));
+  }
+  if (!upstream.siblings().empty()) return {};
+  return fail(ErrorCode::kUnavailable, "It is waiting for an instance of companion " + name + ".");
+}
+
 }  // namespace
 
 Result<model::Upstream> wanted_upstream(const View& view, const state::Node& node) {
@@ -83,10 +98,11 @@ Result<model::Upstream> wanted_upstream(const View& view, const state::Node& nod
   for (std::size_t i = 0; i < std::min(serving.size(), kUpstreamNodesMax); ++i) {
     upstream.add_addresses(host_and_port(*serving[(node.added_seq() + i) % serving.size()]));
   }
+  const model::NodeGroup& group = *state::find_group(view.cluster().spec(), node.group());
+  ESAAS_CHECK(add_siblings(view, group, upstream));
   if (!cluster->spec().security()) return upstream;
   upstream.set_keys(state::keys_of(*cluster));
-  ESAAS_TRY(*upstream.mutable_user(),
-            granted_user(view, *state::find_group(view.cluster().spec(), node.group()), *cluster));
+  ESAAS_TRY(*upstream.mutable_user(), granted_user(view, group, *cluster));
   return upstream;
 }
 
@@ -104,6 +120,14 @@ std::string why_upstream_is_stale(const View& view, const state::Node& node) {
   if (told.keys() != wanted->keys()) return "The security of cluster " + told.cluster() + " has changed.";
   if (!model::is_same_major(told.version(), wanted->version())) {
     return "The cluster runs " + model::engine_title(wanted->version()) + " now.";
+  }
+  for (const std::string& address : told.siblings()) {
+    // A later task may have the same ports, but knows nothing of this one.
+    const auto is_later = [&](const state::Node& other) {
+      return may_run(other) && other.task().launch_seq() > node.task().launch_seq() && host_and_port(other) == address;
+    };
+    if (std::ranges::count(wanted->siblings(), address) == 0 || std::ranges::any_of(view.cluster().nodes(), is_later))
+      return "Its sibling at " + address + " is gone.";
   }
   for (const std::string& address : told.addresses()) {
     if (!is_still_there(view, *upstream_cluster(view), address))

@@ -68,6 +68,8 @@ std::string why_outdated(const View& view, const Node& node) {
     return "It was started before proxies could limit users or reach a secured Kibana.";
   if (wanted.serves_gateways() && !runs.serves_gateways()) return "It was started before addresses had options.";
   if (!state::has_same_keys(runs.keystore(), wanted.keystore())) return "The keys of its keystore have changed.";
+  if (wanted.has_keystore() && runs.has_files_seq() && !state::can_fetch_files(view.cluster().spec(), runs))
+    return "It cannot reload the new values of its keystore.";
   if (wanted.has_files_seq() && !runs.has_files_seq()) return "It was started before the cluster had files.";
   if (runs.has_upstream()) return why_upstream_is_stale(view, node);
   model::LaunchInputs settings = runs;

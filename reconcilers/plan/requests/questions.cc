@@ -102,7 +102,7 @@ void add_question(Questions& questions, const std::string& subject) {
 
 void add_definitions(const model::ContentItems& items, Questions& questions) {
   for (const model::ContentItem& item : items) {
-    if (model::is_file(item)) continue;
+    if (!model::is_in_engine(item)) continue;
     std::string path = es::path_of(item);
     if (std::ranges::count(questions.definitions, path) == 0) questions.definitions.push_back(std::move(path));
   }

@@ -189,7 +189,10 @@ asio::awaitable<Observation> poll_cluster(NodeCalls calls, std::shared_ptr<Clust
   for (int tried = 1;; ++tried) {
     ClusterPoll poll(calls, *memory, questions, slow);
     auto observation = co_await poll.run(nodes, clock());
-    if (observation) co_return std::move(*observation);
+    if (observation) {
+      memory->changes.note(*observation);
+      co_return std::move(*observation);
+    }
     memory->node = Endpoint();
     const Error& error = observation.error();
     const Race& race = poll.race();

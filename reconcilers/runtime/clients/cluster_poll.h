@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "reconcilers/runtime/clients/index_changes.h"
 #include "reconcilers/runtime/clients/side_calls.h"
 
 namespace esaas::es {
@@ -17,7 +18,7 @@ struct IdentifiedNode {
   SteadyClock::time_point answered_at;
 };
 
-/// What one poll leaves for the next. It only saves work: a poll without it gives the same result.
+/// What one poll leaves for the next. But for `changes` it only saves work: a poll without it gives the same result.
 struct ClusterMemory {
   Endpoint node;                                        ///< that answered last
   Duration latency{};                                   ///< of that answer
@@ -27,6 +28,7 @@ struct ClusterMemory {
   bool is_current = false;                              ///< `state` holds as long as its UUID is the cluster's
   SideCalls side_calls;
   IdentifiedNode identified;
+  IndexChanges changes;
   SteadyClock::time_point used_at;
 
   /// The target's nodes, with `node` first.

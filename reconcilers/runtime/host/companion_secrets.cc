@@ -27,6 +27,7 @@ Result<void> add_secrets(ClusterKeys& keys, const reconcile::Settings& settings,
   const auto* consumed = model::find_kafka(settings.companions.get(), inputs.definition().companion().kafka().name());
   if (consumed == nullptr) return {};
   ESAAS_CHECK(add(companion::kKafkaCaVariable, kafka::read_authorities(*consumed)));
+  ESAAS_CHECK(add(companion::kKafkaCertificateVariable, kafka::read_certificate(*consumed)));
   return add(companion::kKafkaPasswordVariable, kafka::read_password(*consumed));
 }
 

@@ -23,6 +23,8 @@ struct Delivery {
   std::function<void(const std::string&)> complain;
   /// Is told that a document was there already.
   std::function<void()> note_repeat = [] {};
+  /// Is given each record that the index of rejections has acknowledged.
+  std::function<void(const Document&)> note_rejection = [](const Document&) {};
 
   /// False: it was stopped, and some documents may be missing.
   [[nodiscard]] bool deliver(std::vector<Document> documents) const;

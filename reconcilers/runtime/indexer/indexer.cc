@@ -10,6 +10,7 @@
 #include <mutex>
 #include <utility>
 
+#include "core/base/text.h"
 #include "reconcilers/engines/rest/error_lines.h"
 #include "reconcilers/runtime/indexer/delivery.h"
 #include "reconcilers/runtime/indexer/settings.h"
@@ -29,6 +30,8 @@ constexpr auto kRoundWait = 200ms;
 /// Longer than a primary that is cut off needs to notice it. Until then it could confirm a write that is rolled back.
 constexpr Duration kRequestTimeout = 2min;
 constexpr Duration kComplaintsEvery = 10s;
+/// Longer than a rollover, or the election of a master.
+constexpr auto kStallsAfter = 20s;
 
 class Indexer {
  public:
@@ -39,25 +42,34 @@ class Indexer {
     const Delivery delivery{.destination = settings_.destination,
                             .ask = [this](es::SettingRequest request) { return ask(std::move(request)); },
                             .rest = [&stop](Duration pause) { return store::rest(stop, pause); },
-                            .complain = [this](const std::string& why) { complain(why); },
-                            .note_repeat = [this] { found_repeat_ = true; }};
-    while (!stop.stop_requested()) {
-      ESAAS_TRY(const auto reader, kafka::GroupReader::open(settings_.subscription));
+                            .complain = [this](const std::string& why) { note_obstacle(why); },
+                            .note_repeat = [this] { found_repeat_ = true; },
+                            .note_rejection = [this](const Document& record) { note_rejection(record); }};
+    for (kafka::Accounts committed; !stop.stop_requested();) {
+      ESAAS_TRY(const auto reader, kafka::GroupReader::open(settings_.subscription, committed, now_));
       // After a commit that failed, only a new member knows where the group stands.
-      if (const auto ended = read_rounds(*reader, delivery, stop); !ended) complain(ended.error().detail);
+      if (const auto ended = read_rounds(*reader, committed, delivery, stop); !ended) complain(ended.error().detail);
     }
     return {};
   }
 
  private:
-  Result<void> read_rounds(kafka::GroupReader& reader, const Delivery& delivery, const std::stop_token& stop) {
+  Result<void> read_rounds(kafka::GroupReader& reader, const kafka::Accounts& committed, const Delivery& delivery,
+                           const std::stop_token& stop) {
     const std::size_t most = settings_.rate == 0 ? kafka::kRoundRecordsMax : (settings_.rate + 4) / 5;
-    while (!stop.stop_requested()) {
+    Steady::time_point replays_at;
+    for (Replays replays(settings_.replays, delivery); !stop.stop_requested();) {
       const auto began = Steady::now();
-      const kafka::Round round = reader.read(most, kRoundWait);
+      ESAAS_TRY(const kafka::Round round, reader.read(most, kRoundWait));
       if (!round.trouble.empty()) complain("Kafka: " + round.trouble);
-      if (!deliver_all(round.records, delivery)) return {};
+      for (const std::string& loss : round.losses) print(loss);
+      if (!deliver_all(round.records, delivery, reader)) return {};
       if (found_repeat_.exchange(false)) reader.expect_more_repeats();
+      count_rejections(reader.accounts(), committed);
+      if (const auto stepped = began < replays_at ? Result<void>() : replays.step(reader); !stepped) {
+        complain(stepped.error().detail);
+        replays_at = Steady::now() + kComplaintsEvery;
+      }
       ESAAS_CHECK(reader.commit());
       if (settings_.rate != 0)
         store::rest(stop, began + Duration(1s) * round.records.size() / settings_.rate - Steady::now());
@@ -65,20 +77,72 @@ class Indexer {
     return {};
   }
 
-  bool deliver_all(const std::vector<kafka::Record>& records, const Delivery& delivery) {
+  bool deliver_all(const std::vector<kafka::Record>& records, const Delivery& delivery, kafka::GroupReader& reader) {
+    take_obstacle();
+    take_rejections();
     std::vector<std::future<bool>> bulks;
     for (std::span<const kafka::Record> left = records; !left.empty();) {
       std::size_t count = 0;
       for (std::size_t bytes = 0; count < std::min(left.size(), kBulkDocuments) && bytes < kBulkBytes; ++count)
         bytes += left[count].value.size();
-      bulks.push_back(pool_.queue([part = left.first(count), &delivery, now = now_()] {
-        std::vector<Document> documents;
-        for (const kafka::Record& record : part) documents.push_back(document_of(record, delivery.destination, now));
-        return delivery.deliver(std::move(documents));
-      }));
+      bulks.push_back(
+          pool_.queue([part = left.first(count), &delivery, now = now_()] { return deliver(part, delivery, now); }));
       left = left.subspan(count);
     }
-    return std::ranges::count_if(bulks, [](std::future<bool>& bulk) { return !bulk.get(); }) == 0;
+    bool is_delivered = true;
+    for (std::future<bool>& bulk : bulks) {
+      while (bulk.wait_for(kStallsAfter) == std::future_status::timeout) {
+        if (const std::string why = take_obstacle(); !why.empty()) reader.note_stall(why);
+      }
+      is_delivered &= bulk.get();
+    }
+    return is_delivered;
+  }
+
+  /// One message may become thousands of documents.
+  static bool deliver(std::span<const kafka::Record> records, const Delivery& delivery, Time now) {
+    std::vector<Document> documents;
+    for (const kafka::Record& record : records) {
+      for (Document& document : documents_of(record, delivery.destination, now)) {
+        documents.push_back(std::move(document));
+        if (documents.size() == kBulkDocuments && !delivery.deliver(std::exchange(documents, {}))) return false;
+      }
+    }
+    return delivery.deliver(std::move(documents));
+  }
+
+  /// Of offsets that this round has read for the first time. A replay counts the others.
+  void count_rejections(kafka::Accounts& accounts, const kafka::Accounts& committed) {
+    for (const auto& [origin, type] : take_rejections()) {
+      kafka::Account& account = accounts.at(origin.partition);
+      const kafka::Account& before = committed.at(origin.partition);
+      if (before.began_at_us() == account.began_at_us() && origin.offset < before.next()) continue;
+      account.set_rejected(account.rejected() + 1);
+      account.set_rejected_at_us(to_us(now_()));
+      account.set_rejected_as(abridged(type, 60));
+    }
+  }
+
+  void note_rejection(const Document& record) {
+    complain("Documents were rejected, and go to " + record.index + ".");
+    const std::lock_guard lock(mutex_);
+    if (auto origin = origin_of(record.id)) rejections_.emplace(std::move(*origin), record.rejected_as);
+  }
+
+  std::map<Origin, std::string> take_rejections() {
+    const std::lock_guard lock(mutex_);
+    return std::exchange(rejections_, {});
+  }
+
+  void note_obstacle(const std::string& why) {
+    complain(why);
+    const std::lock_guard lock(mutex_);
+    obstacle_ = why;
+  }
+
+  std::string take_obstacle() {
+    const std::lock_guard lock(mutex_);
+    return std::exchange(obstacle_, {});
   }
 
   /// The nodes take turns. Each request goes to one only, since a repeat has to be known as one.
@@ -111,7 +175,10 @@ class Indexer {
     const std::lock_guard lock(mutex_);
     std::erase_if(complained_at_, [](const auto& entry) { return entry.second + kComplaintsEvery < Steady::now(); });
     constexpr std::size_t kKindBytes = 24;
-    if (!complained_at_.emplace(why.substr(0, kKindBytes), Steady::now()).second) return;
+    if (complained_at_.emplace(why.substr(0, kKindBytes), Steady::now()).second) print(why);
+  }
+
+  void print(const std::string& why) const {
     std::cerr << "ERROR: " + es::printable(why) + " (" + to_rfc3339(now_()) + ")\n";
   }
 
@@ -122,6 +189,8 @@ class Indexer {
   std::size_t turn_ = 0;
   std::map<std::pair<std::string, std::uint32_t>, Steady::time_point> avoided_until_;
   std::map<std::string, Steady::time_point> complained_at_;  // by the first words
+  std::string obstacle_;                                     // the newest of this round
+  std::map<Origin, std::string> rejections_;                 // of this round, with the types of their errors
   store::WorkPool pool_{"bulk", kBulksAtOnce};
 };
 

@@ -6,7 +6,7 @@
 
 #include "core/base/result.h"
 #include "reconcilers/runtime/clients/elasticsearch.h"
-#include "reconcilers/runtime/indexer/documents.h"
+#include "reconcilers/runtime/indexer/replays.h"
 
 namespace esaas::indexer {
 
@@ -15,7 +15,11 @@ struct Settings {
   es::Target cluster;
   Destination destination;
   std::uint32_t rate = 0;  ///< messages a second; 0: no limit
+  std::vector<ReplayOrder> replays = {};
 };
+
+/// Of the members of the file that say how documents are made.
+Destination destination_of(const boost::json::value& settings);
 
 /// kInvalidArgument, naming what is wrong with the file.
 Result<Settings> read_settings(const std::string& file);

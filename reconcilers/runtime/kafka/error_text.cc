@@ -15,8 +15,7 @@ std::string explain_error(std::string_view text, int version) {
     return std::string(text);
   return fmt::format(
       "{}. Kafka 4 says so to librdkafka {}.{}.{} also when the password is right: install librdkafka 2.6.1 or later, "
-      "or use "
-      "the mechanism PLAIN over TLS",
+      "or use a client certificate or the mechanism PLAIN over TLS",
       text, version >> 24, (version >> 16) & 0xff, (version >> 8) & 0xff);
 }
 

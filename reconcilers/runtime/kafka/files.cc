@@ -30,4 +30,13 @@ Result<std::string> read_password(const model::KafkaCluster& kafka) {
 
 Result<std::string> read_authorities(const model::KafkaCluster& kafka) { return read_small_file(kafka.ca_file); }
 
+Result<std::string> read_certificate(const model::KafkaCluster& kafka) {
+  ESAAS_TRY(std::string text, read_small_file(kafka.certificate_file));
+  if (text.empty() ||
+      (text.contains("BEGIN CERTIFICATE") && text.contains("PRIVATE KEY") && !text.contains("ENCRYPTED")))
+    return text;
+  return fail(ErrorCode::kUnavailable,
+              kafka.certificate_file + " must have a certificate and its unencrypted key, in PEM");
+}
+
 }  // namespace esaas::kafka

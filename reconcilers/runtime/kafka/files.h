@@ -13,5 +13,7 @@ namespace esaas::kafka {
 /// read, is empty or is too large.
 Result<std::string> read_password(const model::KafkaCluster& kafka);
 Result<std::string> read_authorities(const model::KafkaCluster& kafka);
+/// The same for `certificate_file`; kUnavailable also when it lacks the certificate or an unencrypted key.
+Result<std::string> read_certificate(const model::KafkaCluster& kafka);
 
 }  // namespace esaas::kafka

@@ -26,6 +26,11 @@ Result<Properties> properties_of(const model::KafkaCluster& kafka, const std::st
   if (!kafka.ca_file.empty()) {
     ESAAS_TRY(properties["ssl.ca.pem"], read_authorities(kafka));
   }
+  if (!kafka.certificate_file.empty()) {
+    // Only from a file does librdkafka 2.0.2 take the chain too.
+    properties["ssl.certificate.location"] = kafka.certificate_file;
+    ESAAS_TRY(properties["ssl.key.pem"], read_certificate(kafka));
+  }
   if (kafka.uses_sasl()) {
     properties["sasl.mechanism"] = kafka.sasl_mechanism;
     properties["sasl.username"] = kafka.sasl_username;

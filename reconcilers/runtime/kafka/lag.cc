@@ -7,92 +7,68 @@
 #include <chrono>
 #include <mutex>
 #include <set>
-#include <span>
 
-#include "reconcilers/runtime/kafka/handle.h"
+#include "reconcilers/runtime/kafka/account.h"
+#include "reconcilers/runtime/kafka/partitions.h"
 
 namespace esaas::kafka {
 namespace {
 
-using Partitions = Owned<rd_kafka_topic_partition_list_t, rd_kafka_topic_partition_list_destroy>;
-
-std::span<rd_kafka_topic_partition_t> each_of(const Partitions& list) {
-  return {list->elems, static_cast<std::size_t>(list->cnt)};
+/// Also says what an indexer will find, if it is not running.
+signals::PartitionReading reading_of(const rd_kafka_topic_partition_t& commit, std::int64_t start, std::int64_t end,
+                                     Time now) {
+  Account account = account_in(metadata_of(commit), commit.offset)
+                        .value_or(account_from(commit.offset < 0 ? start : commit.offset, now));
+  if (account.position() > end) account = account_after(account, start, now);
+  lose_until(account, start, now);
+  signals::PartitionReading reading{.topic = commit.topic,
+                                    .partition = commit.partition,
+                                    .end = std::max(end, account.next()),
+                                    .counts = {.earlier = account.first(),
+                                               .indexed = account.taken() - account.rejected(),
+                                               .rejected = account.rejected(),
+                                               .skipped = account.skipped(),
+                                               .lost = account.lost(),
+                                               .waiting = std::max<std::int64_t>(end - account.next(), 0)},
+                                    .rewound = account.next() - account.position(),
+                                    .is_replaying = account.has_replay(),
+                                    .rejected_at = from_us(account.rejected_at_us()),
+                                    .rejected_as = account.rejected_as(),
+                                    .stall = account.stall()};
+  for (const Loss& loss : account.losses())
+    reading.losses.push_back({from_us(loss.found_at_us()), loss.first(), loss.count()});
+  return reading;
 }
 
-Result<std::int64_t> offset_in(const Partitions& list, const rd_kafka_topic_partition_t& partition) {
-  const auto* found = rd_kafka_topic_partition_list_find(list.get(), partition.topic, partition.partition);
-  const rd_kafka_resp_err_t code = found == nullptr ? RD_KAFKA_RESP_ERR__UNKNOWN_PARTITION : found->err;
-  if (code == RD_KAFKA_RESP_ERR_NO_ERROR) return found->offset;
-  return unavailable(fmt::format("partition {} of {}", partition.partition, partition.topic), code);
+Result<Lag> lag_of(rd_kafka_t* handle, rd_kafka_t* group, const std::set<std::string>& topics, Deadline deadline,
+                   Time now) {
+  Lag lag;
+  const Partitions all = no_partitions();
+  for (const std::string& topic : topics) {
+    ESAAS_TRY(const int count, partition_count(handle, topic, deadline));
+    if (count == 0) lag.unknown_topics.push_back(topic);
+    rd_kafka_topic_partition_list_add_range(all.get(), topic.c_str(), 0, count - 1);
+  }
+  if (all->cnt == 0) return fail(ErrorCode::kNotFound, fmt::format("there is no topic {}", fmt::join(topics, ", ")));
+  // In this order, so that neither a start nor a commit seems to have overtaken what is behind it.
+  ESAAS_TRY(const Partitions starts, offsets_at(handle, all, RD_KAFKA_OFFSET_BEGINNING, deadline));
+  ESAAS_TRY(const Partitions commits, commits_of(group, all, deadline));
+  ESAAS_TRY(const Partitions ends, offsets_at(handle, all, RD_KAFKA_OFFSET_END, deadline));
+  for (const rd_kafka_topic_partition_t& commit : each_of(commits)) {
+    const auto offset_in = [&](const Partitions& list) -> std::int64_t {
+      const auto* found = rd_kafka_topic_partition_list_find(list.get(), commit.topic, commit.partition);
+      return found == nullptr ? -1 : found->offset;
+    };
+    const std::int64_t start = offset_in(starts);
+    const std::int64_t end = offset_in(ends);
+    if (start < 0 || end < 0) return unavailable(commit.topic, RD_KAFKA_RESP_ERR_LEADER_NOT_AVAILABLE);
+    lag.end_offsets += static_cast<std::uint64_t>(end);
+    lag.committed_offsets += static_cast<std::uint64_t>(commit.offset > end ? start : std::max(commit.offset, start));
+    lag.partitions.push_back(reading_of(commit, start, end, now));
+  }
+  lag.lag = lag.end_offsets - std::min(lag.committed_offsets, lag.end_offsets);
+  return lag;
 }
-
-/// The requests of one read.
-class Reading {
- public:
-  Reading(rd_kafka_t* handle, Deadline deadline) : handle_(handle), deadline_(deadline) {}
-
-  Result<Lag> lag_of(rd_kafka_t* group, const std::set<std::string>& topics) {
-    Lag lag;
-    for (const std::string& topic : topics) {
-      ESAAS_TRY(const int count, partition_count(topic));
-      if (count == 0) lag.unknown_topics.push_back(topic);
-      rd_kafka_topic_partition_list_add_range(partitions_.get(), topic.c_str(), 0, count - 1);
-    }
-    if (partitions_->cnt == 0)
-      return fail(ErrorCode::kNotFound, fmt::format("there is no topic {}", fmt::join(topics, ", ")));
-    // The ends come last, so that nothing overtakes them.
-    ESAAS_TRY(const Partitions starts, offsets_at(RD_KAFKA_OFFSET_BEGINNING));
-    ESAAS_TRY(const Partitions commits, commits_of(group));
-    ESAAS_TRY(const Partitions ends, offsets_at(RD_KAFKA_OFFSET_END));
-    for (const rd_kafka_topic_partition_t& partition : each_of(partitions_)) {
-      ESAAS_TRY(const std::int64_t start, offset_in(starts, partition));
-      ESAAS_TRY(const std::int64_t commit, offset_in(commits, partition));
-      ESAAS_TRY(const std::int64_t end, offset_in(ends, partition));
-      if (start < 0 || end < 0) return unavailable(partition.topic, RD_KAFKA_RESP_ERR_LEADER_NOT_AVAILABLE);
-      lag.end_offsets += static_cast<std::uint64_t>(end);
-      lag.committed_offsets += static_cast<std::uint64_t>(std::min(std::max(commit, start), end));
-      ++lag.partitions;
-    }
-    lag.lag = lag.end_offsets - lag.committed_offsets;
-    return lag;
-  }
-
- private:
-  /// 0: there is no such topic.
-  Result<int> partition_count(const std::string& name) {
-    const std::string what = "topic " + name;
-    const Owned<rd_kafka_topic_t, rd_kafka_topic_destroy> topic(rd_kafka_topic_new(handle_, name.c_str(), nullptr));
-    if (topic == nullptr) return unavailable(what, rd_kafka_last_error());
-    const rd_kafka_metadata_t* answer = nullptr;
-    if (const auto code = rd_kafka_metadata(handle_, 0, topic.get(), &answer, left_ms(deadline_)))
-      return unavailable(what, code);
-    const Owned<const rd_kafka_metadata_t, rd_kafka_metadata_destroy> metadata(answer);
-    if (metadata->topic_cnt != 1 || metadata->topics->err == RD_KAFKA_RESP_ERR_UNKNOWN_TOPIC_OR_PART) return 0;
-    if (metadata->topics->err != RD_KAFKA_RESP_ERR_NO_ERROR) return unavailable(what, metadata->topics->err);
-    return metadata->topics->partition_cnt;
-  }
-
-  /// The protocol takes the two logical offsets as times, so each leader gets one request for all its partitions.
-  Result<Partitions> offsets_at(std::int64_t logical_offset) {
-    Partitions list(rd_kafka_topic_partition_list_copy(partitions_.get()));
-    for (rd_kafka_topic_partition_t& partition : each_of(list)) partition.offset = logical_offset;
-    if (const auto code = rd_kafka_offsets_for_times(handle_, list.get(), left_ms(deadline_)))
-      return unavailable("offsets", code);
-    return list;
-  }
-
-  Result<Partitions> commits_of(rd_kafka_t* group) {
-    Partitions list(rd_kafka_topic_partition_list_copy(partitions_.get()));
-    if (const auto code = rd_kafka_committed(group, list.get(), left_ms(deadline_)))
-      return unavailable("committed offsets", code);
-    return list;
-  }
-
-  rd_kafka_t* handle_;
-  Deadline deadline_;
-  Partitions partitions_{rd_kafka_topic_partition_list_new(0)};
-};
 
 }  // namespace
 
@@ -100,7 +76,7 @@ class LagReader::Connection {
  public:
   explicit Connection(model::KafkaCluster kafka) : kafka_(std::move(kafka)) {}
 
-  Result<Lag> read(const std::string& group, const std::vector<std::string>& topics, Deadline deadline) {
+  Result<Lag> read(const std::string& group, const std::vector<std::string>& topics, Deadline deadline, Time now) {
     const std::lock_guard lock(mutex_);
     ESAAS_TRY(Properties properties, properties_of(kafka_, "esaas-lag"));
     if (properties != properties_) {
@@ -112,7 +88,7 @@ class LagReader::Connection {
     properties["group.id"] = group;
     properties["enable.auto.commit"] = "false";
     ESAAS_TRY(const Handle of_group, open_handle(RD_KAFKA_CONSUMER, properties, last_error_));
-    auto lag = Reading(handle_.get(), deadline).lag_of(of_group.get(), {topics.begin(), topics.end()});
+    auto lag = lag_of(handle_.get(), of_group.get(), {topics.begin(), topics.end()}, deadline, now);
     rd_kafka_poll(handle_.get(), 0);
     if (lag || lag.error().code == ErrorCode::kNotFound) last_error_.clear();
     if (!last_error_.empty()) lag.error().detail += " (" + last_error_ + ")";
@@ -134,11 +110,11 @@ LagReader::LagReader(const std::vector<model::KafkaCluster>& kafkas) {
 LagReader::~LagReader() = default;
 
 Result<Lag> LagReader::read(std::string_view kafka, const std::string& group, const std::vector<std::string>& topics,
-                            Duration timeout) {
+                            Duration timeout, Time now) {
   const auto found = connections_.find(kafka);
   if (found == connections_.end())
     return fail(ErrorCode::kNotFound, fmt::format("the configuration has no Kafka {}", kafka));
-  auto lag = found->second->read(group, topics, std::chrono::steady_clock::now() + timeout);
+  auto lag = found->second->read(group, topics, within(timeout), now);
   if (!lag) lag.error().detail = fmt::format("Kafka {}: {}", kafka, lag.error().detail);
   return lag;
 }

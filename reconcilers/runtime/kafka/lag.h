@@ -14,16 +14,17 @@
 #include "core/base/result.h"
 #include "core/base/time.h"
 #include "core/model/kafka_cluster.h"
+#include "core/signals/log_readings.h"
 
 namespace esaas::kafka {
 
-/// Sums over all partitions. A partition without a commit, or with one below its log's start, counts as committed at
-/// that start, where an indexer would begin.
+/// Sums over all partitions. A partition without a commit, or with one outside of its log, counts as committed at
+/// its start, where an indexer would begin.
 struct Lag {
   std::uint64_t lag = 0;  ///< end_offsets - committed_offsets
   std::uint64_t end_offsets = 0;
   std::uint64_t committed_offsets = 0;
-  std::uint32_t partitions = 0;
+  std::vector<signals::PartitionReading> partitions = {};
   std::vector<std::string> unknown_topics = {};  ///< they add nothing
 };
 
@@ -37,7 +38,7 @@ class LagReader {
   /// kNotFound: no Kafka has that name, or it has none of the topics. kUnavailable: a broker refused, or did not answer
   /// within `timeout`; there is no sum over a part of the partitions.
   Result<Lag> read(std::string_view kafka, const std::string& group, const std::vector<std::string>& topics,
-                   Duration timeout);
+                   Duration timeout, Time now = {});
 
  private:
   class Connection;

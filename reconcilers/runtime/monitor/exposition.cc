@@ -6,6 +6,8 @@
 #include <array>
 
 #include "core/model/rule_names.h"
+#include "core/model/saved_query.h"
+#include "core/state/companions.h"
 #include "core/state/fleet_state.h"
 #include "core/state/following.h"
 #include "core/state/node_facts.h"
@@ -111,6 +113,33 @@ void Exposition::add_groups(const state::Cluster& cluster, const ClusterReading*
   }
 }
 
+void Exposition::add_logs(const state::Cluster& cluster, const reports::Situation& situation) {
+  for (const model::NodeGroup& group : cluster.spec().node_groups()) {
+    if (group.count() == 0 || !group.companion().has_kafka()) continue;
+    put("kafka_reading", "1 while these consumers should read", state::should_consume(cluster, group) ? 1 : 0,
+        {{"group", group.name()}});
+  }
+  for (const model::SavedQuery& query : model::saved_queries_in(cluster.spec().content().items())) {
+    if (query.limit)
+      put("query_limit", "More matches are a condition", static_cast<double>(*query.limit), {{"query", query.name}});
+  }
+  if (!situation.log_readings) return;
+  const auto logs = situation.log_readings(cluster);
+  for (const auto& [group, reading] : logs->indexers) {
+    if (reading->read_at == Time{}) continue;
+    const signals::OffsetCounts total = reading->total();
+    put("kafka_rejected_messages", "Messages that were rejected and not mended", static_cast<double>(total.rejected),
+        {{"group", group}});
+    put("kafka_lost_messages", "Offsets that Kafka dropped before they were read", static_cast<double>(total.lost),
+        {{"group", group}});
+  }
+  for (const auto& [query, count] : logs->matches) {
+    if (count)
+      put("query_matches", "Recent documents that a saved query matches", static_cast<double>(*count),
+          {{"query", query}});
+  }
+}
+
 void Exposition::add_conditions(const state::Cluster& cluster, const reports::Situation& situation) {
   reports::ConditionList list;
   reports::add_cluster_conditions(situation, cluster, list);
@@ -148,6 +177,7 @@ void Exposition::add(const state::Cluster& cluster, const ClusterReading* readin
   add_state(cluster);
   add_conditions(cluster, situation);
   add_groups(cluster, reading);
+  add_logs(cluster, situation);
   if (reading == nullptr) return;
   put("operations_failed_total", "Operations that failed", static_cast<double>(reading->failed_operations));
   if (reading->complete_at && cluster.has_following()) {

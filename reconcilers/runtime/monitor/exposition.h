@@ -23,6 +23,7 @@ class Exposition {
  private:
   using Labels = std::vector<prometheus::ClientMetric::Label>;
   void add_state(const state::Cluster& cluster);
+  void add_logs(const state::Cluster& cluster, const reports::Situation& situation);
   void add_conditions(const state::Cluster& cluster, const reports::Situation& situation);
   void add_groups(const state::Cluster& cluster, const ClusterReading* reading);
   /// A name that ends in _total is a counter's.

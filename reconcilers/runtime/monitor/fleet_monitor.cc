@@ -8,10 +8,12 @@
 #include <thread>
 
 #include "core/base/assert.h"
+#include "core/model/companion_kind.h"
 #include "core/state/security.h"
 #include "reconcilers/engines/rest/node_stats.h"
 #include "reconcilers/engines/rest/observation_parser.h"
 #include "reconcilers/fleet/advice/inspection.h"
+#include "reconcilers/loop/parts/cluster_polls.h"
 #include "reconcilers/runtime/monitor/alert_sync.h"
 #include "reconcilers/runtime/monitor/autoscale.h"
 #include "reconcilers/runtime/monitor/cadence.h"
@@ -19,6 +21,7 @@
 #include "reconcilers/runtime/monitor/failed_operations.h"
 #include "reconcilers/runtime/monitor/inspection_reads.h"
 #include "reconcilers/runtime/monitor/lag_reads.h"
+#include "reconcilers/runtime/monitor/query_counts.h"
 #include "store/layout.h"
 #include "store/log/free_space.h"
 #include "store/os/worker.h"
@@ -29,6 +32,7 @@ namespace {
 namespace asio = boost::asio;
 
 constexpr std::size_t kSamplesAtOnce = 256;
+constexpr std::size_t kCountsAtOnce = 64;
 /// Their answers may have many megabytes.
 constexpr std::size_t kInspectionsAtOnce = 4;
 constexpr std::size_t kInspectionsWaitingMax = 64;
@@ -46,6 +50,8 @@ struct Watched {
   std::size_t failures = 0;
   bool is_sampling = false;
   Time keeps_from = {};  ///< the next inspection
+  signals::LogReadings logs = {};
+  bool is_counting = false;
 };
 using WatchedPtr = std::shared_ptr<Watched>;
 
@@ -68,11 +74,37 @@ class FleetMonitor final : public Monitor {
     const auto found = readings_.find(cluster.created_seq());
     return found == readings_.end() ? nullptr : found->second;
   }
+  std::shared_ptr<const signals::LogReadings> log_readings(const state::Cluster& cluster) const override {
+    const std::lock_guard lock(mutex_);
+    const auto found = logs_.find(cluster.created_seq());
+    return found == logs_.end() ? no_logs_ : found->second;
+  }
   const store::History* history() const override { return history_.get(); }
   const MonitoringConfig& settings() const override { return settings_; }
 
   void inspect(std::shared_ptr<const state::Cluster> cluster, Inspected answer) override {
     asio::post(io_, [this, cluster = std::move(cluster), answer = std::move(answer)] { inspect_now(cluster, answer); });
+  }
+
+  void read_last_messages(std::string kafka, std::string topic,
+                          std::function<void(LagReads::Messages)> answer) override {
+    asio::post(io_, [this, kafka = std::move(kafka), topic = std::move(topic), answer = std::move(answer)] {
+      lags_.read_last(kafka, topic, answer);
+    });
+  }
+
+  void simulate_pipeline(std::shared_ptr<const state::Cluster> cluster, std::string body,
+                         std::function<void(Result<std::string>)> answer) override {
+    asio::post(io_, [this, cluster = std::move(cluster), body = std::move(body), answer = std::move(answer)] {
+      const auto answered = [answer](const Result<es::RequestAnswer>& given) {
+        if (!given) return answer(std::unexpected(given.error()));
+        if (given->status == 200) return answer(given->body);
+        answer(fail(ErrorCode::kUnavailable, es::reason_of_error(given->body)));
+      };
+      es::Client(io_, ground_.now)
+          .request(keys_.target_of(loop::address_of(*cluster)), {"POST", "/_ingest/pipeline/_simulate", body},
+                   std::chrono::seconds{20}, answered);
+    });
   }
 
   void query_range(std::string form, std::function<void(Result<std::string>)> answer) override {
@@ -99,7 +131,7 @@ class FleetMonitor final : public Monitor {
     room_ = store::check_reserve(free_space_, 2 * ground_.free_space_reserve_mib * 1024 * 1024);
     for (const auto& [seq, watched] : watched_) {
       // A little earlier, so that the sample has it and never waits for Kafka.
-      if (watched->lag_reading.is_due(now + 2 * tick_)) read_lags(watched);
+      if (watched->lag_reading.is_due(now + 2 * tick_)) read_logs(watched);
       if (!watched->is_sampling && watched->sampling.is_due(now)) begin_sample(watched);
       if (inspections_.waiting() == 0 && watched->inspecting.is_due(now))
         inspect_now(watched->cluster, [](const auto&) {});
@@ -130,19 +162,55 @@ class FleetMonitor final : public Monitor {
     const std::lock_guard lock(mutex_);
     for (const auto& [seq, deleted] : before) {
       readings_.erase(seq);
+      logs_.erase(seq);
       if (ground_.loads != nullptr) ground_.loads->forget(seq);
       keys_.forget(state::keys_id(*deleted->cluster));
     }
   }
 
-  void read_lags(const WatchedPtr& watched) {
-    for (const model::NodeGroup& group : watched->cluster->spec().node_groups()) {
+  void read_logs(const WatchedPtr& watched) {
+    const state::Cluster& cluster = *watched->cluster;
+    const auto is_removed = [&](const auto& entry) {
+      const model::NodeGroup* group = state::find_group(cluster.spec(), entry.first);
+      return group == nullptr || group->count() == 0 || group->companion().kind() != model::kIndexerKind;
+    };
+    if (std::erase_if(watched->logs.indexers, is_removed) != 0) publish_logs(*watched);
+    for (const model::NodeGroup& group : cluster.spec().node_groups()) {
       if (group.count() == 0 || !group.companion().has_kafka()) continue;
-      lags_.read(*watched->cluster, group,
-                 [this, watched, name = group.name()](const std::optional<signals::Stats>& offsets) {
-                   watched->meter.add_kafka(name, offsets, ground_.now());
-                 });
+      const bool keeps_accounts = group.companion().kind() == model::kIndexerKind;
+      lags_.read(cluster, group, ground_.now(), [this, watched, name = group.name(), keeps_accounts](const auto& lag) {
+        watched->meter.add_kafka(name, lag ? std::optional(offsets_of(*lag)) : std::nullopt, ground_.now());
+        if (!keeps_accounts) return;
+        auto& reading = watched->logs.indexers[name];
+        reading = std::make_shared<const signals::IndexerReading>(indexer_reading(reading.get(), lag, ground_.now()));
+        publish_logs(*watched);
+      });
     }
+    if (!watched->is_counting) count_matches(watched);
+  }
+
+  /// A follower has the queries of its source, and would repeat its alerts.
+  void count_matches(const WatchedPtr& watched) {
+    auto queries = model::saved_queries_in(watched->cluster->spec().content().items());
+    if (queries.empty() || watched->cluster->has_following()) {
+      if (!std::exchange(watched->logs.matches, {}).empty()) publish_logs(*watched);
+      return;
+    }
+    watched->is_counting = true;
+    const auto answered = [this, watched, queries](const es::Client::Bodies& bodies) {
+      watched->is_counting = false;
+      watched->logs.matches = counts_in(queries, bodies.value_or(std::vector<std::string>()));
+      publish_logs(*watched);
+    };
+    counts_.add({watched->cluster, count_paths(queries), answered, watched->failures});
+  }
+
+  void publish_logs(const Watched& watched) {
+    const std::uint64_t seq = watched.cluster->created_seq();
+    if (!watched_.contains(seq)) return;
+    auto logs = std::make_shared<const signals::LogReadings>(watched.logs);
+    const std::lock_guard lock(mutex_);
+    logs_[seq] = std::move(logs);
   }
 
   void begin_sample(const WatchedPtr& watched) {
@@ -221,6 +289,7 @@ class FleetMonitor final : public Monitor {
   loop::ClusterKeys keys_{ground_.secrets, ground_.certificate_lifetime};
   ClusterReads samples_{io_, keys_, kSamplesAtOnce};
   ClusterReads inspections_{io_, keys_, kInspectionsAtOnce};
+  ClusterReads counts_{io_, keys_, kCountsAtOnce};
   LagReads lags_{io_, ground_.kafkas};
   WebService prometheus_{io_, settings_.prometheus_url, settings_};
   AlertSync alerts_{io_, ground_.front, settings_};
@@ -229,7 +298,9 @@ class FleetMonitor final : public Monitor {
   std::optional<std::uint64_t> followed_seq_;
   std::map<std::uint64_t, WatchedPtr> watched_;  // by created_seq
   mutable std::mutex mutex_;
-  std::map<std::uint64_t, std::shared_ptr<const ClusterReading>> readings_;  // under mutex_
+  std::map<std::uint64_t, std::shared_ptr<const ClusterReading>> readings_;    // under mutex_
+  std::map<std::uint64_t, std::shared_ptr<const signals::LogReadings>> logs_;  // under mutex_
+  const std::shared_ptr<const signals::LogReadings> no_logs_ = std::make_shared<const signals::LogReadings>();
   std::jthread thread_;
 };
 

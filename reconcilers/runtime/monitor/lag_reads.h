@@ -9,6 +9,7 @@
 
 #include "core/signals/meter.h"
 #include "reconcilers/runtime/kafka/lag.h"
+#include "reconcilers/runtime/kafka/record.h"
 #include "reconcilers/runtime/monitor/trouble.h"
 #include "store/os/worker.h"
 
@@ -22,9 +23,13 @@ class LagReads {
     for (auto& [key, lane] : lanes_) lane.thread.stop();
   }
 
-  /// The answer is nothing if Kafka failed. There is none while the group's last read is under way.
-  using Answer = std::function<void(const std::optional<signals::Stats>&)>;
-  void read(const state::Cluster& cluster, const model::NodeGroup& group, Answer answer);
+  /// There is no answer while the group's last read is under way.
+  using Answer = std::function<void(const Result<kafka::Lag>&)>;
+  void read(const state::Cluster& cluster, const model::NodeGroup& group, Time now, Answer answer);
+
+  /// The last messages of a topic. One topic is read at a time, since a batch may unpack to any size.
+  using Messages = Result<std::vector<kafka::Record>>;
+  void read_last(const std::string& kafka, std::string topic, std::function<void(Messages)> answer);
 
  private:
   struct Lane {
@@ -38,6 +43,12 @@ class LagReads {
   std::set<std::string> under_way_;
   std::map<std::string, Trouble> troubles_;
   std::map<std::pair<std::string, std::size_t>, Lane> lanes_;  // made when needed
+  store::WorkPool peeking_{"kafka-peek", 1};
 };
+
+/// For the meter.
+signals::Stats offsets_of(const kafka::Lag& lag);
+/// `before` is null at the first read.
+signals::IndexerReading indexer_reading(const signals::IndexerReading* before, const Result<kafka::Lag>& lag, Time now);
 
 }  // namespace esaas::monitor

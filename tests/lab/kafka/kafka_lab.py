@@ -41,6 +41,8 @@ def make_certificates(folder):
 class Secured:
     """A listener that takes `user` by SCRAM-SHA-512 and by PLAIN, over TLS."""
 
+    protocol = "SASL_SSL"
+
     def __init__(self, port, user, password):
         self.port, self.user, self.password = port, user, password
         self.certificates = None
@@ -62,6 +64,23 @@ listener.name.sasl_ssl.plain.sasl.jaas.config={modules}.plain.PlainLoginModule r
 """
 
 
+class Certified(Secured):
+    """A listener that takes any client with a certificate of its authority, such as `keystore.pem`."""
+
+    protocol = "SSL"
+
+    def properties(self, root):
+        self.certificates = make_certificates(root / "certificates")
+        return f"""
+listener.security.protocol.map=PLAINTEXT:PLAINTEXT,SSL:SSL,CONTROLLER:PLAINTEXT
+ssl.keystore.type=PEM
+ssl.keystore.location={self.certificates}/keystore.pem
+ssl.truststore.type=PEM
+ssl.truststore.location={self.certificates}/ca.pem
+ssl.client.auth=required
+"""
+
+
 class Broker:
     """`ports`: of the broker, and of its controller. Its data lives below `root`, across kills and starts. `within` is written
     before its command: the machine that has the address `host`. `settings` replace those of a broker that is alone."""
@@ -73,7 +92,7 @@ class Broker:
         self.process = None
         self.root.mkdir(parents=True, exist_ok=True)
         self.properties = self.root / "server.properties"
-        listeners = f"PLAINTEXT://{self.address}" + (f",SASL_SSL://{secured.address}" if secured else "")
+        listeners = f"PLAINTEXT://{self.address}" + (f",{secured.protocol}://{secured.address}" if secured else "")
         # One partition, so that what is read is in the order in which it was written.
         self.properties.write_text(f"""
 process.roles=broker,controller

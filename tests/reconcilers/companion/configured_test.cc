@@ -7,6 +7,7 @@
 
 #include "api/config/load.h"
 #include "reconcilers/companions/built_in.h"
+#include "reconcilers/companions/kibana/launch.h"
 #include "reconcilers/companions/launch.h"
 #include "reconcilers/companions/values.h"
 #include "reconcilers/engines/launch/shell_text.h"
@@ -86,6 +87,59 @@ TEST(CompanionConfig, LogstashIsOfferedWhenItsProgramIsNamed) {
   EXPECT_FALSE(kind->works_with("opensearch 2.19.4"));
 }
 
+TEST(CompanionConfig, AShippedKindComesWithItsWorkersUnlessTheNameHasItsOwnCommand) {
+  const auto config = configured(
+      "companion = [{name = 'flink', program = '/f', folder_root = '/jobs'}, {name = 'storm', program = '/s'},"
+      "{name = 'spark', command = 'mine'}]");
+  const model::CompanionCatalogue* kinds = config.value().companions.get();
+  EXPECT_EQ(model::find_companion_kind(kinds, "flink-worker")->folder_root, "/jobs");
+  EXPECT_TRUE(model::find_companion_kind(kinds, "storm")->has_artifact);
+  EXPECT_EQ(model::find_companion_kind(kinds, "spark")->command, "mine");
+  EXPECT_EQ(model::find_companion_kind(kinds, "spark-worker"), nullptr);
+}
+
+/// What the launch prints in an empty folder, after `before` has run there.
+std::string output_of(const model::LaunchSpec& launch, const std::string& before) {
+  std::string script = "cd \"$(mktemp -d)\" && trap 'rm -r \"$PWD\"' EXIT && " + before + " && env";
+  for (const auto& variable : launch.environment())
+    script += " " + es::shell_word(variable.name() + "=" + variable.value());
+  const std::unique_ptr<FILE, int (*)(FILE*)> pipe(
+      popen((script + " sh -c " + es::shell_word(launch.command()) + " 2>&1").c_str(), "r"), pclose);
+  std::string output(4096, ' ');
+  output.resize(std::fread(output.data(), 1, output.size(), pipe.get()));
+  return output;
+}
+
+TEST(CompanionLaunch, AnArtifactRunsOnlyWithItsChecksum) {
+  const std::string of_nothing = "e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855";
+  const auto run = [](const std::string& url, const std::string& checksum) {
+    const Values values{{"parameter.artifact", Value::text(url)}, {"parameter.artifact_sha256", Value::text(checksum)}};
+    return output_of(render_launch({.command = "ls", .has_artifact = true}, values).value(), "true");
+  };
+  EXPECT_EQ(run("file:///dev/null", of_nothing), "artifact\n");
+  EXPECT_EQ(run("file:///dev/null", "0"), "ERROR: The artifact has the SHA-256 " + of_nothing + ", not 0.\n");
+  EXPECT_THAT(run("file:///no/such.jar", of_nothing), testing::EndsWith("ERROR: The artifact could not be fetched.\n"));
+}
+
+TEST(KibanaLaunch, FindsTheVendorsFolderAndTurnsOffTheSecurityPluginOfAnOpenCluster) {
+  const auto run = [](const std::string& version, const std::string& program, const std::string& more) {
+    kibana::Catalogue catalogue;
+    catalogue.artifacts[version] = {.version = version};
+    kibana::LaunchInput input;
+    input.version = input.cluster_version = version;
+    const std::string home = program + "-" + version.substr(version.find(' ') + 1) + "-linux-x86_64";
+    const std::string file = home + "/bin/" + program;
+    return output_of(
+        kibana::render_launch(input, catalogue).value(),
+        "mkdir -p " + home + "/bin " + home + more + " && echo 'cat $2' > " + file + " && chmod +x " + file);
+  };
+  const std::string off = "opensearch_security.enabled: false";
+  EXPECT_THAT(run("7.17.28", "kibana", ""), HasSubstr("elasticsearch.hosts"));
+  EXPECT_THAT(run("opensearch 2.19.1", "opensearch-dashboards", "/plugins/securityDashboards"), HasSubstr(off));
+  EXPECT_THAT(run("opensearch 2.19.1", "opensearch-dashboards", ""),
+              testing::AllOf(HasSubstr("opensearch.hosts"), testing::Not(HasSubstr(off))));
+}
+
 TEST(CompanionConfig, MistakesNameTheirKey) {
   const std::string own = "[[companion]]\nname = 'a'\ncommand = 'x'\n";
   const std::string kafka = "[[kafka]]\nname = 'a'\nbrokers = ['k:1']\n";
@@ -101,6 +155,11 @@ TEST(CompanionConfig, MistakesNameTheirKey) {
       {own + "files = [{name = 'x', template = '{{parameter.x}}'}]", "companion.files.template"},
       {own + "parameters = [{name = 'x', pattern = '('}]", "companion.parameters.pattern"},
       {own + "parameters = [{name = 'x', pattern = '(?s).*', default = \"a\\nb\"}]", "companion.parameters.default"},
+      {own + "sibling = 'a'", "companion.sibling"},
+      {own + "artifact = true\nparameters = [{name = 'artifact'}]", "companion.artifact"},
+      {own + "folder_root = 'jobs'", "companion.folder_root"},
+      {"companion = [{name = 'flink', program = '/opt/flink'}]", "companion.folder_root is missing"},
+      {"companion = [{name = 'storm'}]", "companion.program is missing"},
       {kafka, "kafka.tenants is missing"},
       {kafka + "tenants = 'shop'", "kafka.tenants must be a list"},
       {kafka + "security_protocol = 'sasl_ssl'", "kafka.password_file is missing"},

@@ -6,6 +6,7 @@
 
 #include <deque>
 
+#include "core/base/hash.h"
 #include "core/base/json_reading.h"
 #include "reconcilers/runtime/indexer/delivery.h"
 #include "reconcilers/runtime/indexer/faults.h"
@@ -23,7 +24,7 @@ using testing::StartsWith;
 const Time kProduced = from_us(1'768'467'600'000'000);  // 2026-01-15T09:00:00Z
 
 Document document(std::string value, std::int64_t offset = 7, const Destination& destination = {"logs"}) {
-  return document_of({"app", 2, offset, kProduced, std::move(value)}, destination, Time{});
+  return documents_of({"app", 2, offset, kProduced, std::move(value)}, destination, Time{}).at(0);
 }
 
 TEST(IndexerDocuments, KeepTheBytesOfAnObjectAndAddOnlyAMissingTime) {
@@ -42,6 +43,9 @@ TEST(IndexerDocuments, WrapWhateverIsNoObjectAndLoseNoByte) {
 TEST(IndexerDocuments, HaveTheSameIdOnlyForTheSameMessage) {
   EXPECT_THAT(document("a").id, StartsWith("app-2-7-"));
   EXPECT_EQ(document("a").id, document("a").id);
+  EXPECT_EQ(document("a").id, "app-2-7-" + to_hex(to_bytes(blake2b_256("1768467600000000 a")).substr(0, 6)))
+      << "as released versions make it";
+  EXPECT_EQ(origin_of(document("a").id + ".2"), (Origin{{"app", 2}, 7}));
   EXPECT_NE(document("a").id, document("a", 8).id);
   EXPECT_NE(document("a").id, document("b").id) << "the topic was recreated";
 }
@@ -49,6 +53,69 @@ TEST(IndexerDocuments, HaveTheSameIdOnlyForTheSameMessage) {
 TEST(IndexerDocuments, AreDatedByKafkaSoARepeatGoesToTheSameIndex) {
   EXPECT_EQ(document("a", 7, {"logs", Dated::kDaily}).index, "logs-2026.01.15");
   EXPECT_EQ(document("a", 7, {"logs", Dated::kMonthly}).index, "logs-2026.01");
+}
+
+std::string time_in(std::string message, Fields fields = Fields::kTimed) {
+  return text_at(boost::json::parse(document(std::move(message), 7, {.fields = fields}).source), {"@timestamp"});
+}
+
+TEST(IndexerDocuments, TakeTheShippersTimeInAnyUnit) {
+  for (const char* number : {"1798793540.95", "1798793540950", "1798793540950000", "1798793540950000000"})
+    EXPECT_EQ(time_in(std::string(R"({"a":{"@timestamp":"}"},"@timestamp": )") + number + "}"),
+              "2027-01-01T08:52:20.950Z");
+  EXPECT_EQ(time_in(R"({"timestamp":"2027-01-01T16:52:20.950123456+08:00"})"), "2027-01-01T08:52:20.950Z");
+  EXPECT_EQ(time_in("2027-01-01T08:52:20.950Z {hostname=web} text"), "2027-01-01T08:52:20.950Z");
+  EXPECT_EQ(time_in(R"({"@timestamp":"1798793540.95"})"), "2027-01-01T08:52:20.950Z");
+  for (const std::string blank : {"0", "null", "\"\""})
+    EXPECT_EQ(time_in(R"({"@timestamp":)" + blank + "}"), "2026-01-15T09:00:00.000Z") << blank;
+  EXPECT_EQ(time_in(R"({"timestamp":"yesterday"})"), "2026-01-15T09:00:00.000Z");
+  EXPECT_EQ(time_in(R"({"@timestamp":1798793540})", Fields::kRaw), "1798793540");
+}
+
+TEST(IndexerDocuments, GetOneShapeForCommonFieldsOnRequest) {
+  const std::string message = R"({"@timestamp":"x","n":1.10,"host":"a\"}","in":{"log":1},"log":"text"})";
+  EXPECT_EQ(document(message).source, message);
+  EXPECT_EQ(document(message, 7, {.fields = Fields::kEcs}).source,
+            R"({"@timestamp":"x","n":1.10,"host":{"name":"a\"}"},"in":{"log":1},"message":"text"})");
+}
+
+TEST(IndexerDocuments, HaveNoDotsInTheLabelsOfKubernetes) {
+  EXPECT_EQ(document(R"({"@timestamp":"x","kubernetes":{"labels":{"app":"a.b","app.kubernetes.io/name":"c"}}})", 7,
+                     {.fields = Fields::kEcs})
+                .source,
+            R"({"@timestamp":"x","kubernetes":{"labels":{"app":"a.b","app_kubernetes_io/name":"c"}}})");
+}
+
+TEST(IndexerDocuments, KeepTheirFieldsDespiteAFlawInTheText) {
+  const auto parsed = [](const std::string& text, const std::string& charset = {}) {
+    return boost::json::parse(document(R"({"level":"error","text":")" + text, 7, {.charset = charset}).source);
+  };
+  EXPECT_EQ(text_at(parsed(R"(\ud83d\ude00 \ud83d"})"), {"text"}), "\U0001F600 \uFFFD");
+  EXPECT_EQ(text_at(parsed(std::string("a\"}\0", 4)), {"text"}), "a");
+  EXPECT_EQ(text_at(parsed("\xB4\xED\xCE\xF3\"}", "gbk"), {"text"}), "错误");
+  const auto unnamed = parsed("\xB4\xED\xCE\xF3\"}");
+  EXPECT_EQ(text_at(unnamed, {"level"}), "error");
+  EXPECT_THAT(text_at(unnamed, {"message_hex"}), HasSubstr("b4edcef3"));
+}
+
+TEST(IndexerDocuments, AreOneForEachRecordOfOpenTelemetry) {
+  const auto field = [](char tag, const std::string& value) {
+    return std::string{tag, static_cast<char>(value.size())} + value;
+  };
+  // The time is 2027-01-01T08:52:20Z; severity 17 is ERROR.
+  const std::uint64_t nanoseconds = 1'798'793'540'000'000'000;
+  std::string entry = "\x09";
+  for (unsigned shift = 0; shift < 64; shift += 8) entry += static_cast<char>(nanoseconds >> shift);
+  entry += "\x10\x11" + field('\x2A', field('\x0A', "failed")) + field('\x4A', "\x01\xFF");
+  const std::string resource = field('\x0A', field('\x0A', "service.name") + field('\x12', field('\x0A', "shop")));
+  const std::string batch =
+      field('\x0A', field('\x0A', resource) + field('\x12', field('\x12', entry) + field('\x12', entry)));
+  const auto documents = documents_of({"app", 2, 7, kProduced, batch}, {.has_strings = true}, Time{});
+  ASSERT_THAT(documents, SizeIs(2));
+  EXPECT_NE(documents[0].id, documents[1].id);
+  EXPECT_EQ(documents[1].source,
+            R"({"service":{"name":"shop"},"resource":{"service_name":"shop"},"@timestamp":"2027-01-01T08:52:20.000Z",)"
+            R"("message":"failed","log":{"level":"ERROR"},"trace":{"id":"01ff"}})");
 }
 
 class IndexerDelivery : public testing::Test {
@@ -88,6 +155,17 @@ class IndexerDelivery : public testing::Test {
   std::vector<std::string> asked_;
   std::string complaints_;
 };
+
+TEST_F(IndexerDelivery, FindsTheOneDocumentForWhichAllAreBlamed) {
+  const std::string_view blamed = R"({"status":400,"error":{"reason":"Failed to parse content to map"}})";
+  answer_items({blamed, blamed});
+  answer_items({kCreated});
+  answer_items({blamed});
+  answer(200);
+  answer_items({kCreated});
+  EXPECT_TRUE(deliver());
+  EXPECT_THAT(asked_.back(), testing::AllOf(HasSubstr("rejected-logs"), HasSubstr("second"), Not(HasSubstr("first"))));
+}
 
 TEST_F(IndexerDelivery, CountsAConflictAsDelivered) {
   answer_items({kCreated, R"({"status":409})"});
@@ -172,8 +250,43 @@ TEST_F(IndexerDelivery, SearchesAllShardsForWhatALostAnswerMayHaveWritten) {
   answer_items({kCreated});
   EXPECT_TRUE(deliver());
   ASSERT_THAT(asked_, SizeIs(6));
-  EXPECT_THAT(asked_[3], StartsWith("POST /logs,logs-00*/_refresh"));
+  EXPECT_THAT(asked_[3], StartsWith("POST /logs,logs-00*,rejected-logs/_refresh"));
   EXPECT_THAT(asked_[5], AllOf(HasSubstr("second"), Not(HasSubstr("first"))));
+}
+
+TEST_F(IndexerDelivery, RemovesTheRecordOfADocumentThatIsIndexedAfterAll) {
+  for (Document& one : documents_) one.may_exist = true;
+  const auto hit = [&](std::size_t which, const std::string& index) {
+    return R"({"_index":")" + index + R"(","_id":")" + documents_[which].id + "\"}";
+  };
+  answer_search(hit(0, "logs-000001") + "," + hit(0, "rejected-logs") + "," + hit(1, "rejected-logs"));
+  answer_items({R"({"status":200})", kCreated});
+  answer_items({R"({"status":404})"});
+  EXPECT_TRUE(deliver());
+  ASSERT_THAT(asked_, SizeIs(4));
+  const auto removal = [&](std::size_t which) {
+    return HasSubstr(R"({"delete":{"_index":"rejected-logs","_id":")" + documents_[which].id);
+  };
+  EXPECT_THAT(asked_[2], AllOf(removal(0), HasSubstr("second"), Not(HasSubstr("first")), Not(removal(1))));
+  EXPECT_THAT(asked_[3], removal(1));
+}
+
+TEST_F(IndexerDelivery, SearchesTheIndicesThatAWriteAliasHasLeft) {
+  documents_ = {document("first", 1, {"web-write"})};
+  documents_[0].may_exist = true;
+  EXPECT_FALSE(deliver());
+  EXPECT_THAT(asked_.front(), HasSubstr("web-00*"));
+}
+
+TEST_F(IndexerDelivery, ShortensARecordThatIsRefusedItself) {
+  documents_ = {document(std::string(40'000, 'x'))};
+  for (int i = 0; i < 2; ++i) {
+    answer_items({R"({"status":400,"error":{"type":"illegal_argument_exception"}})"});
+    answer(200);
+  }
+  answer_items({kCreated});
+  EXPECT_TRUE(deliver());
+  EXPECT_THAT(asked_.back(), AllOf(HasSubstr(R"("is_cut":true)"), SizeIs(testing::Lt(10'000U))));
 }
 
 TEST_F(IndexerDelivery, TakesNoAnswerWithoutEachItemForAnAcknowledgement) {

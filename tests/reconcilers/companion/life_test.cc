@@ -6,6 +6,7 @@
 
 #include "core/base/proto_json.h"
 #include "core/commands/corrections.h"
+#include "core/model/address.h"
 #include "reconcilers/companions/built_in.h"
 #include "tests/reconcilers/world.h"
 
@@ -58,7 +59,7 @@ class CompanionLife : public testing::Test {
       world_.round();
       fewest = std::min(fewest, healthy().size());
       for (state::Node& node : *world_.state.clusters.at(World::kName).mutable_nodes()) {
-        if (node.group() != "indexer" || node.task().state() != model::TASK_STATE_RUNNING) continue;
+        if (node.group() == "data" || node.task().state() != model::TASK_STATE_RUNNING) continue;
         node.mutable_task()->set_joined(index_of(node) != "broken");
       }
     }
@@ -102,6 +103,69 @@ TEST_F(CompanionLife, RefusalsNameTheirRule) {
       {R"("kafka":{"name":"logs","topics":["^.*"]})", "characters"},
       {R"("kafka":{"name":"logs","topics":["a"],"group":"esaas.bank.a.b"})", "own_consumer_group"}};
   for (const auto& [members, rule] : cases) EXPECT_EQ(refusing_rule(indexer(members)), rule) << members;
+}
+
+class Jobs : public CompanionLife {
+ protected:
+  Jobs() {
+    catalogue_->kinds.push_back(
+        {.name = "job", .parameters = {{"index", "", ".*", "a"}}, .instances_max = 1, .folder_root = "/jobs"});
+    catalogue_->kinds.push_back(
+        {.name = "worker", .parameters = {{"sibling"}}, .sibling_kind = "job", .folder_root = "/jobs"});
+  }
+
+  static model::Request companion(const std::string& members) {
+    model::Request request = indexer(members);
+    request.mutable_set_companion()->clear_kafka();
+    return request;
+  }
+  static model::Request workers(const std::string& sibling) {
+    return companion(R"("name":"workers","kind":"worker","parameters":[{"key":"sibling","value":")" + sibling + "\"}]");
+  }
+};
+
+TEST_F(Jobs, HaveOneInstanceAndComeBeforeTheirWorkers) {
+  EXPECT_EQ(refusing_rule(companion(R"("kind":"job","count":2)")), "range");
+  EXPECT_EQ(refusing_rule(workers("indexer")), "known_sibling");
+  run(companion(R"("kind":"job")"));
+  EXPECT_EQ(refusing_rule(workers("indexer")), "");
+  EXPECT_EQ(refusing_rule(workers("data")), "known_sibling");
+  model::Request scale;
+  scale.mutable_scale()->set_group("indexer");
+  scale.mutable_scale()->set_count(2);
+  EXPECT_EQ(refusing_rule(scale), "range");
+  run(workers("indexer"));
+  model::Request remove;
+  remove.mutable_remove_companion()->set_name("indexer");
+  EXPECT_EQ(refusing_rule(remove), "known_sibling");
+  EXPECT_EQ(refusing_rule(indexer("")), "known_sibling");
+}
+
+TEST_F(Jobs, AreFollowedByTheirWorkersAlsoToTheSamePorts) {
+  const auto launch_of_worker = [&] {
+    std::string own;
+    std::string told;
+    for (const state::Node& node : world_.cluster().nodes()) {
+      if (node.group() == "indexer")
+        own += model::address_of(node.place()) + ":" + std::to_string(node.place().http_port());
+      for (const std::string& address : node.task().inputs().upstream().siblings()) told += address;
+    }
+    EXPECT_EQ(told, own);
+    return world_.node("workers-0").task().launch_seq();
+  };
+  run(companion(R"("kind":"job")"));
+  run(workers("indexer"));
+  const std::uint64_t first = launch_of_worker();
+  run(companion(R"("kind":"job","parameters":[{"key":"index","value":"b"}])"));
+  EXPECT_GT(launch_of_worker(), first);
+}
+
+TEST_F(Jobs, GetNoCredentialsOfKafkaThatOtherTenantsShare) {
+  std::ranges::find(catalogue_->kinds, "rsyslog", &model::CompanionKind::name)->has_artifact = true;
+  catalogue_->kafkas[0].security_protocol = "sasl_ssl";
+  EXPECT_EQ(refusing_rule(indexer("")), "");
+  catalogue_->kafkas[0].tenants.emplace_back("bank");
+  EXPECT_EQ(refusing_rule(indexer("")), "own_kafka_credentials");
 }
 
 TEST_F(CompanionLife, ATenantWithAnOldNameDoesNotGetItsPredecessorsConsumerGroups) {

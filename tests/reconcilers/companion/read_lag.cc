@@ -22,7 +22,7 @@ int main(int argc, char** argv) {
       continue;
     }
     std::cout << "lag " << lag->lag << " end " << lag->end_offsets << " committed " << lag->committed_offsets
-              << " partitions " << lag->partitions;
+              << " partitions " << lag->partitions.size();
     for (const std::string& topic : lag->unknown_topics) std::cout << " unknown " << topic;
   }
 }

@@ -5,6 +5,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/text.h"
+#include "core/commands/companions.h"
 #include "core/model/address.h"
 #include "core/state/following.h"
 #include "core/state/node_facts.h"
@@ -19,6 +21,7 @@ using std::chrono::seconds;
 /// Each group is named as its kind.
 constexpr char kExporter[] = "exporter";
 constexpr char kIndexer[] = "indexer";
+constexpr char kWorker[] = "worker";  ///< of the exporter
 constexpr char kKafka[] = "logs";
 
 }  // namespace
@@ -29,11 +32,14 @@ std::shared_ptr<const model::CompanionCatalogue> companion_catalogue() {
   kind.parameters.push_back({.name = "mode", .default_value = kCompanionWorks});
   kind.health = {.type = model::HealthCheck::Type::kHttp, .ready_after = seconds{2}};
   kind.kill_grace_ms = 1500;
-  model::CompanionCatalogue catalogue{.kinds = {kind, kind}};
+  model::CompanionCatalogue catalogue{.kinds = {kind, kind, kind}};
   catalogue.kinds[0].name = kExporter;
   catalogue.kinds[1].name = kIndexer;
   catalogue.kinds[1].consumes_kafka = true;
   catalogue.kinds[1].access = model::CompanionAccess::kWrite;
+  catalogue.kinds[2].name = kWorker;
+  catalogue.kinds[2].sibling_kind = kExporter;
+  catalogue.kinds[2].parameters.push_back({.name = model::kSiblingParameter, .default_value = kExporter});
   model::KafkaCluster& kafka = catalogue.kafkas.emplace_back();
   kafka.name = kKafka;
   kafka.brokers = {"kafka.example:9092"};
@@ -72,7 +78,8 @@ void Companions::end() {
 void Companions::act() {
   const state::Cluster* cluster = some_cluster();
   if (cluster == nullptr) return;
-  const std::string kind = prng_.chance(1, 2) ? kExporter : kIndexer;
+  const bool has_exporter = command::installed_companion(*cluster, kExporter).has_value();
+  const std::string kind = has_exporter && prng_.chance(1, 3) ? kWorker : prng_.chance(1, 2) ? kExporter : kIndexer;
   if (state::find_group(cluster->spec(), kind) != nullptr && prng_.chance(1, 4)) {
     model::Request request;
     request.mutable_remove_companion()->set_name(kind);
@@ -130,6 +137,17 @@ void Companions::check_upstream(const std::string& task_id, const CompanionLaunc
   if (launch.authority != (serving.spec().security() ? state::keys_of(serving) : ""))
     journal_.violate(
         fmt::format("companion {} trusts \"{}\" and cannot reach {}", task_id, launch.authority, serving.name()));
+  for (const std::string_view address : split(launch.siblings, ',')) {
+    const auto is_there = [&](const auto& entry) {
+      const CompanionLaunch& other = entry.second;
+      return other.cluster == launch.cluster && other.node.starts_with(kExporter) &&
+             fmt::format("{}:{}", other.host, other.port) == address;
+    };
+    if (address.empty()) continue;
+    ++counts_["sibling_at_rest"];
+    if (std::ranges::none_of(installation_.mesos.runner().companions(), is_there))
+      journal_.violate(fmt::format("companion {} works for {}, where no sibling runs", task_id, address));
+  }
   for (const std::string& address : launch.addresses) {
     const bool is_there = std::ranges::any_of(installation_.elasticsearch.processes(), [&](const auto& entry) {
       const ElasticsearchLaunch& node = entry.second.launch;

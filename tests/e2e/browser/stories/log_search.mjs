@@ -52,6 +52,27 @@ export default {
     await person.look("lifecycle-rule");
   },
 
+  async "see what became of each message, and index another topic"() {
+    await person.walk("Contents", "Indexers");
+    await person.sees(/rejected-logs/);
+    await person.look("indexers");
+    await person.press("Index a topic");
+    await person.fill({ Name: "web", Topics: "web", "Parse the lines as": "nginx", "Delete after (days)": 30 });
+    await person.press("Show the last messages");
+    await person.sees(/"status_code": 502/);
+    await person.confirm("search");
+    await person.sees(/Companion web goes from 0 to 1/);
+    await person.look("indexer-setup");
+    await person.apply("Index the topic");
+    await person.open("Clusters", "search", "Contents", "Indexers");
+    await person.sees(/^web\b.*0$/, person.find("table", "web"));
+    await person.press("Retry rejected", person.find("region", "web"));
+    await person.sees(/rejected documents are tried again/);
+    await person.look("indexer-retry");
+    await person.apply("Retry rejected");
+    await person.open("Clusters", "search");
+  },
+
   async "the template is as declared, and the reads are audited"() {
     await person.walk("Contents", "Templates");
     await person.sees("As declared");

@@ -51,6 +51,7 @@ const TABS = {
     ["shards", "Shards", "list_shards", Shards, hasNodes],
     ["change/replicas", "Replicas", "set_replicas", Replicas, hasNodes],
     ["search", "Search", "list_shards", lazy(() => import("../search")), hasNodes],
+    ["indexers", "Indexers", "list_indexers", lazy(() => import("../data/indexers")), exists],
     ["lifecycle", "Lifecycle", "get_lifecycle", lazy(() => import("../data/lifecycle")), hasNodes],
     ["templates", "Templates", "get_content", lazy(() => import("../data/content")), hasNodes],
     ["snapshots", "Snapshots", "list_snapshots", lazy(() => import("../data/snapshots")), hasNodes],

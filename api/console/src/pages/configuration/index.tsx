@@ -9,11 +9,9 @@ import { t, type Label } from "../../i18n";
 import { go, href } from "../../router";
 import { Loaded } from "../../ui/feedback";
 import { Checkbox } from "../../ui/fields";
-import { Said, Sentences } from "../../ui/sentences";
 import { useAbilities } from "../change/catalogue";
 import { PreviewForm } from "../change/change_form";
-import { Consequences, Impact } from "../change/consequences";
-import { Fit, type Adopt } from "../change/fit";
+import type { Adopt } from "../change/fit";
 import { isReleased, type ClusterProps } from "../cluster/model";
 import { isRehearsable } from "../operations/sentences";
 import { Proxies, Security } from "./access";
@@ -21,9 +19,8 @@ import { Companions, Kibana } from "./companions";
 import { useDraft, type Part } from "./draft";
 import { Nodes, Plugins } from "./nodes";
 import { Texts, type SectionProps } from "./parts";
+import { Steps, type Plan } from "./patch_form";
 import { Lifecycle, Policies, Windows } from "./policies";
-
-type Plan = Schema<"definition_steps">;
 
 const Labels = ({ root }: SectionProps) => (
   <>
@@ -97,27 +94,13 @@ function Sections({ part = "nodes", ...props }: SectionProps & { part?: string }
   );
 }
 
-function Steps({ plan, root }: { plan: Plan; root: Part }) {
-  if (plan.steps.length === 0) return <p class="quiet">{t("This changes nothing.")}</p>;
-  const adopt = (name: string): Adopt | undefined => {
+function adopterOf(root: Part) {
+  return (name: string): Adopt | undefined => {
     const group = [root.at("spec", "node_groups", name), root.at("companions", name)].find(({ exists }) => exists);
     return (
       group && { count: (count) => group.at("count").set(count), resources: (size) => group.at("resources").set(size) }
     );
   };
-  return (
-    <>
-      <Impact of={plan.impact} />
-      {plan.steps.map(({ what, preview }) => (
-        <div class="stack tight">
-          <Said as="strong" text={what} quotes />
-          <Fit fit={preview?.fit} adopt={adopt} />
-          {preview && <Consequences preview={{ ...preview, changes: [] }} />}
-        </div>
-      ))}
-      <Sentences of={plan.notes} />
-    </>
-  );
 }
 
 async function rehearse({ cluster, steps }: Plan, reason: string, emergency: string): Promise<string[]> {
@@ -149,7 +132,7 @@ function Editor({ saved, ...props }: Omit<SectionProps, "root"> & { saved: objec
       ask={({ confirm, emergency }, signal) =>
         dryRun("patch_definition", { cluster: cluster.name, confirm }, patch, signal, emergency)
       }
-      show={(plan) => <Steps plan={plan} root={root} />}
+      show={(plan) => <Steps plan={plan} adopt={adopterOf(root)} />}
       isEmpty={({ steps }) => steps.length === 0}
       rehearsal={(plan) =>
         plan.steps.some(({ request }) => isRehearsable(request)) &&

@@ -83,6 +83,7 @@ export function Lifecycle({ cluster, root }: SectionProps) {
               {age(t("Move to warm nodes after"), "warm_after_s", roles.includes("warm"))}
               {age(t("Move to cold nodes after"), "cold_after_s", roles.includes("cold"))}
               {age(t("Delete after"), "delete_after_s")}
+              {age(t("Spare fresh data for"), "spare_s")}
               <NumberInput
                 label={t("Delete the oldest beyond (GiB)")}
                 step="any"

@@ -30,10 +30,12 @@ const KINDS: Record<Schema<"content_kind">, Label> = {
   pipeline: "Pipeline",
   alias: "Alias",
   file: "Synonym or dictionary file",
+  query: "Saved query",
 };
 const HINTS: Partial<Record<Schema<"content_kind">, Label>> = {
   alias: "Either the indices of the alias, or rollover: true for one that takes writes.",
   file: "Analyzers find it as analysis/NAME.",
+  query: "It has indices and query, and may have within_s and limit. More matches than the limit raise an alert.",
 };
 const STATES: Record<Declared["status"], [Tone, Label]> = {
   applied: ["good", "As declared"],
@@ -127,10 +129,11 @@ const columns = (): Column<Declared>[] => [
   {
     label: t("State"),
     wrap: true,
-    view: ({ status, drift }) => (
+    view: ({ status, drift, matches }) => (
       <>
         <Status tone={STATES[status][0]}>{t(STATES[status][1])}</Status>
         {drift && <p class="quiet small">{said(drift)}</p>}
+        {matches !== undefined && <p class="quiet small">{t("Recent matches: {count}", { count: matches })}</p>}
       </>
     ),
   },

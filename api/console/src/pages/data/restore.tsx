@@ -22,12 +22,14 @@ function RestoreForm({ cluster, snapshot }: ClusterProps & { snapshot: Snapshot 
   const [values, bind] = useFields({
     target: "here" as keyof typeof TARGETS,
     name: `${cluster.name}-restored`,
+    prefix: "",
     text: "",
     choices: {} as Record<string, boolean>,
   });
   const isHere = values.target === "here";
+  const keepsNames = isHere && !values.prefix;
   const found = snapshot.indices.filter(({ index }) => index.includes(values.text.trim()));
-  const mayRestore = ({ in_cluster }: Snapshot["indices"][number]) => !isHere || in_cluster !== "open";
+  const mayRestore = ({ in_cluster }: Snapshot["indices"][number]) => !keepsNames || in_cluster !== "open";
   // Nothing is overwritten unless somebody ticks it.
   const isChosen = (one: Snapshot["indices"][number]) =>
     mayRestore(one) && (values.choices[one.index] ?? (!isHere || one.in_cluster === "absent"));
@@ -48,6 +50,13 @@ function RestoreForm({ cluster, snapshot }: ClusterProps & { snapshot: Snapshot 
             {...bind("name")}
           />
         )}
+        {isHere && (
+          <Input
+            label={t("Prefix (optional)")}
+            hint={t("With one, the originals stay as they are.")}
+            {...bind("prefix")}
+          />
+        )}
         {snapshot.indices.length >= SEARCHED_FROM && (
           <Input type="search" label={t("Only indices with this in their name")} {...bind("text")} />
         )}
@@ -61,7 +70,7 @@ function RestoreForm({ cluster, snapshot }: ClusterProps & { snapshot: Snapshot 
                 value={isChosen(one)}
                 onValue={(on) => bind("choices").onValue({ ...values.choices, [one.index]: on })}
               />
-              {isHere && <small>{t(STATES[one.in_cluster])}</small>}
+              {keepsNames && <small>{t(STATES[one.in_cluster])}</small>}
             </div>
           ))}
           {found.length > LISTED_MAX && <small>{t("and {count} more", { count: found.length - LISTED_MAX })}</small>}
@@ -71,7 +80,11 @@ function RestoreForm({ cluster, snapshot }: ClusterProps & { snapshot: Snapshot 
     ),
   };
   return isHere ? (
-    <ChangeForm route="restore_snapshot" body={chosen.length > 0 ? { indices } : undefined} {...form} />
+    <ChangeForm
+      route="restore_snapshot"
+      body={chosen.length > 0 ? { indices, prefix: values.prefix || undefined } : undefined}
+      {...form}
+    />
   ) : (
     <ChangeForm
       route="restore_into"

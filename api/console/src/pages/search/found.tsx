@@ -104,9 +104,9 @@ function Fields({ fields, items }: Answer) {
 export function Found({ found, offset }: { found: Answer; offset: number }) {
   const { total, took_ms, is_partial, failure, histogram, items } = found;
   const next = offset + PAGE_SIZE;
-  const warning = is_partial && (
+  const warning = (is_partial || failure) && (
     <Notice tone="warn">
-      {t("Some shards did not answer, so documents may be missing.")} {failure}
+      {is_partial && t("Some shards did not answer, so documents may be missing.")} {failure}
     </Notice>
   );
   if (total === 0) {
