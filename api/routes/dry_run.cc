@@ -30,19 +30,19 @@ struct PreviewedSteps {
   std::shared_ptr<const state::Cluster> before;
   Result<reconcile::Observation> seen = fail(ErrorCode::kUnavailable, "");
   Room room;
+  std::shared_ptr<const state::Cluster> used;
   std::string direct_clients;
   std::vector<reconcile::Preview> previews;
 };
 
-asio::awaitable<std::string> look_for_direct_clients(const Call& call, const state::Cluster& cluster,
-                                                     const model::Request& request) {
-  std::string name = reconcile::cluster_with_direct_clients(cluster, request);
-  if (name.empty()) co_return "";
-  const auto used = find_cluster(call, name);
-  if (!used) co_return "";
+asio::awaitable<void> look_for_direct_clients(const Call& call, PreviewedSteps& steps) {
+  std::string name = reconcile::cluster_with_direct_clients(*steps.before, steps.requests.front());
+  if (name.empty()) co_return;
+  steps.used = find_cluster(call, name).value_or(nullptr);
+  if (steps.used == nullptr) co_return;
   reconcile::Questions questions = reconcile::questions_about_clients();
   const auto seen = co_await look_at(call, std::move(name), std::move(questions));
-  co_return reconcile::direct_clients_outlook(cluster, **used, seen ? &*seen : nullptr);
+  steps.direct_clients = reconcile::direct_clients_outlook(*steps.before, *steps.used, seen ? &*seen : nullptr);
 }
 
 asio::awaitable<Result<std::shared_ptr<PreviewedSteps>>> judge_steps(const Call& call, const loop::Preview& checked,
@@ -66,7 +66,7 @@ asio::awaitable<Result<std::shared_ptr<PreviewedSteps>>> judge_steps(const Call&
     ESAAS_CO_TRY(steps->before, steps->is_queued ? find_cluster_to_be(call, name) : find_cluster(call, name));
     auto questions = reconcile::questions_for(*steps->before, steps->requests, tenant.get());
     if (questions) steps->seen = co_await look_at(call, std::move(name), std::move(*questions));
-    steps->direct_clients = co_await look_for_direct_clients(call, *steps->before, steps->requests.front());
+    co_await look_for_direct_clients(call, *steps);
   }
   if (std::ranges::any_of(steps->requests, reconcile::may_need_room))
     steps->room = co_await look_at_room(call, checked.cluster->tenant());
@@ -81,6 +81,7 @@ asio::awaitable<Result<std::shared_ptr<PreviewedSteps>>> judge_steps(const Call&
                                                   .room = steps->room.offers.get(),
                                                   .why_no_room = steps->room.why_none,
                                                   .meter = meter.get(),
+                                                  .used = steps->used.get(),
                                                   .direct_clients = steps->direct_clients,
                                                   .now = now,
                                                   .proxy_move_max = deadline});

@@ -49,6 +49,11 @@ bool needs_newer_proxy(const model::ClusterSpec& spec) {
   return spec.access().has_limits() || (spec.security() && std::ranges::any_of(spec.node_groups(), runs_kibana));
 }
 
+/// Such a proxy also defers bulk requests. An older one would pass a switch's refused items to shippers that drop them.
+bool needs_gateway_proxy(const Cluster& cluster) {
+  return cluster.spec().access().has_address() || cluster.defers_bulks();
+}
+
 constexpr auto kEqual = [](const auto& a, const auto& b) { return equal(a, b); };
 
 }  // namespace
@@ -63,7 +68,7 @@ model::LaunchInputs wanted_inputs(const Cluster& cluster, const Node& node) {
   if (cluster.spec().security()) inputs.set_secure(true);
   if (cluster.has_authority_steps()) inputs.set_authority_steps(cluster.authority_steps());
   if (is_proxy(wanted.group) && needs_newer_proxy(cluster.spec())) inputs.set_can_limit(true);
-  if (is_proxy(wanted.group) && cluster.spec().access().has_address()) inputs.set_serves_gateways(true);
+  if (is_proxy(wanted.group) && needs_gateway_proxy(cluster)) inputs.set_serves_gateways(true);
   if (!is_companion(wanted.group) && has_node_files(cluster.spec())) {
     inputs.set_files_seq(cluster.files_seq());
     if (can::kRefuseLegacyTemplates.contains(wanted.version)) inputs.set_reads_component_parcels(true);
@@ -80,7 +85,7 @@ bool runs_as_wanted(const Cluster& cluster, const Node& node) {
   const model::LaunchInputs& inputs = node.task().inputs();
   if (wanted.group.has_companion() && !is_same_definition(inputs.definition(), wanted.group)) return false;
   if (is_proxy(wanted.group) && needs_newer_proxy(cluster.spec()) && !inputs.can_limit()) return false;
-  if (is_proxy(wanted.group) && cluster.spec().access().has_address() && !inputs.serves_gateways()) return false;
+  if (is_proxy(wanted.group) && needs_gateway_proxy(cluster) && !inputs.serves_gateways()) return false;
   if (!is_companion(wanted.group) && !can_fetch_files(cluster.spec(), inputs)) return false;
   return inputs.version() == wanted.version && inputs.restart_seq() == wanted.restart_seq &&
          inputs.secure() == cluster.spec().security() &&

@@ -1,6 +1,8 @@
 // A switch blocks writes only once no proxy passes bulk requests to the source.
 #include <gmock/gmock.h>
 
+#include "core/state/launch_inputs.h"
+#include "reconcilers/fleet/preview/write_block.h"
 #include "tests/core/following_fixture.h"
 
 namespace esaas::reconcile {
@@ -18,9 +20,12 @@ class DeferredBulks : public FollowingTest {
     proxy.mutable_task()->set_task_id("search.proxy-0.task-1");
     proxy.mutable_task()->set_state(model::TASK_STATE_RUNNING);
     proxy.mutable_task()->set_joined(true);
+    proxy.mutable_task()->mutable_inputs()->set_serves_gateways(true);
   }
 
   state::Cluster& source() { return story_.state.clusters.at("search"); }
+
+  state::Node& proxy() { return *source().mutable_nodes()->rbegin(); }
 
   void intend_servers() {
     event::Event event;
@@ -31,7 +36,7 @@ class DeferredBulks : public FollowingTest {
 
   void take_the_order() {
     intend_servers();
-    source().mutable_nodes()->rbegin()->set_servers_applied_seq(source().servers_seq());
+    proxy().set_servers_applied_seq(source().servers_seq());
   }
 
   bool blocks_after(Duration time) {
@@ -51,6 +56,30 @@ TEST_F(DeferredBulks, TheBlockWaitsUntilEveryProxyHasTheOrder) {
   intend_servers();
   EXPECT_TRUE(blocks_after(std::chrono::minutes{5})) << "a later list of servers changes nothing";
   EXPECT_EQ(stage(), model::COPY_STAGE_LAST_PASS);
+}
+
+TEST_F(DeferredBulks, AProxyOfAnOlderVersionIsRestartedFirst) {
+  *proxy().mutable_task()->mutable_inputs() = state::wanted_inputs(source(), proxy());
+  until_the_last_pass();
+  EXPECT_TRUE(state::runs_as_wanted(source(), proxy())) << "a new controller restarts nothing by itself";
+  EXPECT_THAT(older_proxies_outlook(story_.cluster("next"), source()),
+              testing::ElementsAre(testing::HasSubstr("search/proxy-0")));
+  take_the_order();
+  EXPECT_FALSE(state::runs_as_wanted(source(), proxy()));
+  EXPECT_FALSE(blocks_after(std::chrono::seconds{20}));
+  *proxy().mutable_task()->mutable_inputs() = state::wanted_inputs(source(), proxy());
+  EXPECT_TRUE(blocks_after({}));
+}
+
+TEST_F(DeferredBulks, AProxyThatDoesNotAnswerFailsTheSwitchAndIsNamed) {
+  until_the_last_pass();
+  intend_servers();
+  proxy().mutable_task()->set_joined(false);
+  EXPECT_FALSE(blocks_after(std::chrono::seconds{20}));
+  proxy().mutable_task()->set_state(model::TASK_STATE_UNREACHABLE);
+  EXPECT_FALSE(blocks_after(std::chrono::seconds{20}));
+  blocks_after(std::chrono::seconds{20});
+  EXPECT_THAT(ended_.ShortDebugString(), testing::HasSubstr("Proxy search/proxy-0 may still pass"));
 }
 
 TEST_F(DeferredBulks, ARequestThatDoesNotEndFailsTheSwitch) {

@@ -451,12 +451,12 @@ class Follower {
     return true;
   }
 
-  void wait_for_bulks() {
+  void order_after_bulks() {
+    const std::string proxy = proxy_that_passes_bulks(view_);
+    if (proxy.empty()) return order();
     if (block_limit().count() == 0 && view_.now() >= from_us(next_.since_at_us()) + kBulksAreWaitedFor) {
       enter(model::COPY_STAGE_UNBLOCKING, "A proxy still passes bulk requests.");
-      return operation_->fail(
-          "A proxy still passes bulk requests after a minute, so the switch is given up and the copy keeps following. "
-          "Try again, or wait longer with --max-block.");
+      return operation_->fail(why_bulks_end_the_switch(proxy));
     }
     if (view_.now() >= from_us(next_.since_at_us()) + kBulksEndWithin)
       hold(rule::kWaitsForProxies, "The write block waits for bulk requests that are under way through the proxies.");
@@ -466,7 +466,7 @@ class Follower {
   void last_pass() {
     if (!wants_switch()) return enter(model::COPY_STAGE_UNBLOCKING, "The switch is no longer wanted.");
     if (exceeds_block_limit()) return;
-    if (report_ == nullptr) return source_may_get_bulks(view_) ? wait_for_bulks() : order();
+    if (report_ == nullptr) return order_after_bulks();
     if (!report_->result && report_->result.error().rule == copy::kWritesHaveEnded) return order();
     if (!report_->result) return fail_last_pass(report_->result.error().detail);
     const CopyResult& result = *report_->result;

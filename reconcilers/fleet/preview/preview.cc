@@ -82,6 +82,8 @@ class Previewer {
     judge_time();
     if (request_.proxies().count() > 0) judge_proxies();
     tell_all(write_block_outlook(before_, request_, given_.meter));
+    if (given_.used != nullptr && switch_blocks_writes(before_, request_))
+      tell_all(older_proxies_outlook(before_, *given_.used));
     if (!given_.direct_clients.empty() && model::is_about_following(request_)) tell(given_.direct_clients);
     impact_.access_widened = !request_.has_create() && widens_access(before_, result_.after);
     const bool is_upgrade =

@@ -26,7 +26,8 @@ struct Circumstances {
   const OfferSet* room = nullptr;
   std::string why_no_room = {};  ///< a clause
   const copy::Meter* meter = nullptr;
-  std::string direct_clients = {};  ///< as direct_clients_outlook says; empty: nobody has looked
+  const state::Cluster* used = nullptr;  ///< as cluster_with_direct_clients names it
+  std::string direct_clients = {};       ///< as direct_clients_outlook says; empty: nobody has looked
   Time now = {};
   Duration proxy_move_max = std::chrono::minutes{15};  ///< as in Settings
 };

@@ -8,7 +8,9 @@
 #include "core/base/time.h"
 #include "core/model/remote_cluster.h"
 #include "core/model/rule_ids.h"
+#include "core/state/fleet_state.h"
 #include "core/state/following.h"
+#include "core/state/node_facts.h"
 #include "reconcilers/engines/rest/http_clients.h"
 
 namespace esaas::reconcile {
@@ -42,6 +44,21 @@ std::vector<std::string> write_block_outlook(const state::Cluster& cluster, cons
   return {estimate,
           fmt::format("If the switch has not committed after {}, the block is lifted and the copy keeps following.",
                       to_text(limit))};
+}
+
+std::vector<std::string> older_proxies_outlook(const state::Cluster& cluster, const state::Cluster& source) {
+  std::vector<std::string> names;
+  for (const state::Cluster* front : {&source, &cluster}) {
+    for (const state::Node& node : front->nodes()) {
+      const model::NodeGroup* group = state::find_group(front->spec(), node.group());
+      if (group != nullptr && state::is_proxy(*group) && state::may_run(node) &&
+          !node.task().inputs().serves_gateways())
+        names.push_back(front->name() + "/" + node.name());
+    }
+  }
+  if (names.empty()) return {};
+  return {fmt::format("These proxies are of an older version, and are restarted before the write block: {}.",
+                      fmt::join(names, ", "))};
 }
 
 std::string cluster_with_direct_clients(const state::Cluster& cluster, const model::Request& request) {

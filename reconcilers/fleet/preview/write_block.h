@@ -16,6 +16,9 @@ bool switch_blocks_writes(const state::Cluster& cluster, const model::Request& r
 std::vector<std::string> write_block_outlook(const state::Cluster& cluster, const model::Request& request,
                                              const copy::Meter* meter);
 
+/// For a switch that blocks the writes of `source`. No sentence if all proxies can defer bulk requests.
+std::vector<std::string> older_proxies_outlook(const state::Cluster& cluster, const state::Cluster& source);
+
 /// The cluster whose direct clients the request concerns; empty: none.
 std::string cluster_with_direct_clients(const state::Cluster& cluster, const model::Request& request);
 Questions questions_about_clients();

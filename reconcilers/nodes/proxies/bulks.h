@@ -14,8 +14,9 @@ inline constexpr Duration kBulksAreWaitedFor = std::chrono::minutes{1};
 /// The cluster's proxies lead to nodes that a switch blocks.
 bool shall_defer_bulks(const View& view);
 
-/// Of a follower in its last pass: the block has to wait, since a bulk request may still be on its way to the source.
-/// A proxy that cannot be told is waited for only half a minute.
-bool source_may_get_bulks(const View& view);
+/// CLUSTER/NODE of a proxy that may still pass bulk requests to the source; empty: none does.
+std::string proxy_that_passes_bulks(const View& view);
+/// For the operation, after kBulksAreWaitedFor.
+std::string why_bulks_end_the_switch(const std::string& proxy);
 
 }  // namespace esaas::reconcile

@@ -66,7 +66,10 @@ std::string why_outdated(const View& view, const Node& node) {
   if (!state::is_same_definition(runs.definition(), wanted.definition())) return "Its definition has changed.";
   if (wanted.can_limit() && !runs.can_limit())
     return "It was started before proxies could limit users or reach a secured Kibana.";
-  if (wanted.serves_gateways() && !runs.serves_gateways()) return "It was started before addresses had options.";
+  if (wanted.serves_gateways() && !runs.serves_gateways()) {
+    return view.cluster().defers_bulks() ? "It was started before proxies could defer bulk requests during a switch."
+                                         : "It was started before addresses had options.";
+  }
   if (!state::has_same_keys(runs.keystore(), wanted.keystore())) return "The keys of its keystore have changed.";
   if (wanted.has_keystore() && runs.has_files_seq() && !state::can_fetch_files(view.cluster().spec(), runs))
     return "It cannot reload the new values of its keystore.";
