@@ -88,4 +88,19 @@ Result<Events> decide(const state::FleetState& state, const SilenceAlert& comman
   return Events{std::move(event)};
 }
 
+Result<Events> decide(const state::FleetState& state, const NoteLosses& command, const Context& context) {
+  ESAAS_TRY(const state::Cluster* cluster, find_visible(state, command.cluster, context));
+  event::Event event;
+  for (model::LostRange& range : state::unlogged_losses(*cluster, command.ranges)) {
+    if (state::find_group(cluster->spec(), range.group()) != nullptr)
+      *event.mutable_messages_lost()->add_ranges() = std::move(range);
+  }
+  if (!event.has_messages_lost())
+    return fail(ErrorCode::kAlreadyExists, "the log has these losses already", "", "told_once");
+  event.set_cluster(cluster->name());
+  event.set_tenant(cluster->tenant());
+  event.mutable_actor()->set_kind(event::ACTOR_KIND_CONTROLLER);
+  return Events{std::move(event)};
+}
+
 }  // namespace esaas::command

@@ -291,6 +291,11 @@ struct SilenceAlert {
   std::optional<Duration> lasting;  ///< nothing: the silence ends
   std::string reason;
 };
+/// From the monitor: what the accounts of one indexer list.
+struct NoteLosses {
+  std::string cluster;
+  std::vector<model::LostRange> ranges;
+};
 struct SetAutoscaling {
   std::string cluster;
   std::string group;
@@ -394,7 +399,8 @@ using Command =
                  ReturnAgent, DeclareLost, SetBillingTerms, NameSeller, MakeBooking, CreateAccount, ChangeAccount,
                  RemoveAccount, SignIn, SignOut, ReportAlert, SilenceAlert, SetAutoscaling, DecideScaling,
                  NotePlanDifference, SetTenantRetention, ReinstateCluster, NoteDocumentsRead, BeginDrill, EndDrill,
-                 RebootAgent, SetWindows, DeclareFreeze, LiftFreeze, StartCampaign, ControlCampaign, DefineCluster>;
+                 RebootAgent, SetWindows, DeclareFreeze, LiftFreeze, StartCampaign, ControlCampaign, DefineCluster,
+                 NoteLosses>;
 
 /// By version of Kibana: the version of Elasticsearch that it is the default for, empty for none.
 using Kibanas = std::map<std::string, std::string, std::less<>>;

@@ -10,6 +10,7 @@
 
 #include "core/base/result.h"
 #include "core/base/time.h"
+#include "core/model/lost_range.h"
 
 namespace esaas::signals {
 
@@ -30,12 +31,6 @@ struct OffsetCounts {
   }
 };
 
-struct LostOffsets {
-  Time found_at;
-  std::int64_t first = 0;
-  std::int64_t count = 0;  ///< 0: the topic was replaced, and Kafka cannot tell
-};
-
 struct PartitionReading {
   std::string topic = {};
   std::int32_t partition = 0;
@@ -43,7 +38,8 @@ struct PartitionReading {
   OffsetCounts counts = {};
   std::int64_t rewound = 0;  ///< counted offsets that are to be read again
   bool is_replaying = false;
-  std::vector<LostOffsets> losses = {};  ///< the newest, oldest first
+  std::vector<model::LostRange> losses = {};            ///< the newest, oldest first
+  std::vector<model::LostRange> committed_losses = {};  ///< without what the indexer has yet to find
   Time rejected_at = {};
   std::string rejected_as = {};
   std::string stall = {};

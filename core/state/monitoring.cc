@@ -1,6 +1,8 @@
 #include "core/state/monitoring.h"
 
 #include <algorithm>
+#include <map>
+#include <tuple>
 
 #include "core/events/event.pb.h"
 
@@ -16,6 +18,15 @@ Monitoring* monitoring_of(FleetState& state, const event::Event& event) {
 template <typename Item>
 void erase_where(google::protobuf::RepeatedPtrField<Item>* items, auto matches) {
   items->erase(std::remove_if(items->begin(), items->end(), matches), items->end());
+}
+
+using LossKey = std::tuple<std::string, std::string, std::uint32_t>;
+LossKey key_of(const model::LostRange& range) { return {range.group(), range.topic(), range.partition()}; }
+
+std::map<LossKey, model::LostRange> last_losses(const Cluster& cluster) {
+  std::map<LossKey, model::LostRange> last;
+  for (const model::LostRange& range : cluster.monitoring().losses()) last.emplace(key_of(range), range);
+  return last;
 }
 
 }  // namespace
@@ -34,6 +45,23 @@ const Scaler* find_scaler(const Cluster& cluster, std::string_view group) {
   const auto& scalers = cluster.monitoring().scalers();
   const auto found = std::ranges::find(scalers, group, &Scaler::group);
   return found == scalers.end() ? nullptr : &*found;
+}
+
+std::vector<model::LostRange> unlogged_losses(const Cluster& cluster, std::span<const model::LostRange> ranges) {
+  std::vector<model::LostRange> unlogged;
+  auto last = last_losses(cluster);
+  for (model::LostRange range : ranges) {
+    model::LostRange& before = last[key_of(range)];
+    if (range.found_at_us() <= before.found_at_us()) continue;
+    // A range grows while Kafka's retention keeps overtaking the indexer.
+    const std::int64_t logged = before.first() + before.count() - range.first();
+    if (logged > 0 && logged < range.count()) {
+      range.set_first(range.first() + logged);
+      range.set_count(range.count() - logged);
+    }
+    unlogged.push_back(before = std::move(range));
+  }
+  return unlogged;
 }
 
 bool has_open_advice(const Cluster& cluster, const Scaler& scaler) {
@@ -72,6 +100,16 @@ void apply(FleetState& state, const event::SilenceEnded& payload, const event::E
   if (monitoring == nullptr) return;
   erase_where(monitoring->mutable_silences(),
               [&](const model::Silence& old) { return old.alert() == payload.alert(); });
+}
+
+void apply(Cluster& cluster, const event::MessagesLost& payload, const event::Event&) {
+  auto last = last_losses(cluster);
+  for (const model::LostRange& range : payload.ranges()) last[key_of(range)] = range;
+  cluster.mutable_monitoring()->clear_losses();
+  for (auto& [key, range] : last) {
+    if (find_group(cluster.spec(), range.group()) != nullptr)
+      *cluster.mutable_monitoring()->add_losses() = std::move(range);
+  }
 }
 
 void apply(Cluster& cluster, const event::AutoscalingSet& payload, const event::Event& event) {

@@ -1,7 +1,9 @@
 #pragma once
-// Alerts, silences and autoscaling in the state. Pure.
+// Alerts, silences, lost messages and autoscaling in the state. Pure.
 
+#include <span>
 #include <string_view>
+#include <vector>
 
 #include "core/base/time.h"
 #include "core/state/fleet_state.h"
@@ -11,6 +13,7 @@ class AlertFired;
 class AlertResolved;
 class AlertSilenced;
 class AutoscalingSet;
+class MessagesLost;
 class SilenceEnded;
 }  // namespace esaas::event
 
@@ -21,6 +24,9 @@ const model::Alert* find_alert(const Monitoring& monitoring, std::string_view fi
 const model::Silence* find_silence(const Monitoring& monitoring, std::string_view alert, Time now);
 const Scaler* find_scaler(const Cluster& cluster, std::string_view group);
 
+/// What the log lacks of these ranges. Within a partition they are given oldest first.
+std::vector<model::LostRange> unlogged_losses(const Cluster& cluster, std::span<const model::LostRange> ranges);
+
 /// Whether the newest decision is advice that still fits the group.
 bool has_open_advice(const Cluster& cluster, const Scaler& scaler);
 
@@ -28,6 +34,7 @@ void apply(FleetState& state, const event::AlertFired& payload, const event::Eve
 void apply(FleetState& state, const event::AlertResolved& payload, const event::Event& event);
 void apply(FleetState& state, const event::AlertSilenced& payload, const event::Event& event);
 void apply(FleetState& state, const event::SilenceEnded& payload, const event::Event& event);
+void apply(Cluster& cluster, const event::MessagesLost& payload, const event::Event& event);
 void apply(Cluster& cluster, const event::AutoscalingSet& payload, const event::Event& event);
 void apply(Cluster& cluster, const event::ScalingDecided& payload, const event::Event& event);
 

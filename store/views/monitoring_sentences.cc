@@ -1,6 +1,7 @@
 #include "store/views/monitoring_sentences.h"
 
 #include "core/base/time.h"
+#include "core/model/lost_range.h"
 #include "store/views/because.h"
 
 namespace esaas::store {
@@ -15,6 +16,11 @@ std::string say(const event::AlertSilenced& e) {
 }
 std::string say(const event::SilenceEnded& e) {
   return "Alert " + e.alert() + " is no longer silenced" + because(e.reason());
+}
+std::string say(const event::MessagesLost& e) {
+  const model::LostRange& range = e.ranges().empty() ? model::LostRange::default_instance() : e.ranges(0);
+  const std::string others = e.ranges_size() > 1 ? " Further ranges: " + std::to_string(e.ranges_size() - 1) + "." : "";
+  return "Indexer " + range.group() + " has missed messages. " + model::loss_in_words(range) + others;
 }
 std::string say(const event::AutoscalingSet& e) {
   return "Autoscaling of group " + e.group() + (e.has_after() ? " was set" : " was turned off") + because(e.reason());

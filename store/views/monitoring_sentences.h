@@ -1,5 +1,5 @@
 #pragma once
-// The sentences (sentence.h) of alerts and autoscaling. Pure.
+// The sentences (sentence.h) of alerts, lost messages and autoscaling. Pure.
 
 #include <string>
 
@@ -11,6 +11,7 @@ std::string say(const event::AlertFired& e);
 std::string say(const event::AlertResolved& e);
 std::string say(const event::AlertSilenced& e);
 std::string say(const event::SilenceEnded& e);
+std::string say(const event::MessagesLost& e);
 std::string say(const event::AutoscalingSet& e);
 std::string say(const event::ScalingDecided& e);
 

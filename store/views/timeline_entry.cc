@@ -185,6 +185,7 @@ Entry in_usual_words(const Event& event) {
       return entry("move", kCritical, event.place_failed().node());
     case Event::kAlertFired:
       return entry("alert", event.alert_fired().alert().severity() == kCritical ? kCritical : kWarning);
+    case Event::kMessagesLost: return entry("alert", kCritical);
     case Event::kAlertResolved:
     case Event::kAlertSilenced: return entry("alert", kInfo);
     case Event::kPolicyRunFinished:

@@ -118,6 +118,18 @@ class Walk(LogStory):
         partition.messages = {offset: value for offset, value in partition.messages.items() if not first <= offset < first + 100}
         self.do("indexer resume", "indexer")
         self.wait_condition("messages_lost", f"{first + 99} of partition {number}")
+        self.wait_logged_loss(number, first + 100)
+
+    def wait_logged_loss(self, number, until):
+        """`until` 0: the partition was replaced."""
+        def ranges():
+            now = datetime.datetime.now(datetime.timezone.utc).isoformat()
+            lines = self.esaas.run("--at", now, "events", "--cluster", self.name, "--kind", "messages_lost", "--json").stdout.splitlines()
+            return [one for line in lines for one in json.loads(line)["messages_lost"]["ranges"]]
+        self.esaas.wait("the log has the loss", lambda: any(
+            (one.get("partition", 0), int(one.get("first", 0)) + int(one.get("count", 0))) == (number, until) for one in ranges()))
+        found = [(one.get("partition", 0), one["found_at"]) for one in ranges()]
+        assert len(found) == len(set(found)), found
 
     def recreate(self):
         """While the indexers are stopped, so that a partition has passed their offset before their next fetch."""
@@ -136,6 +148,7 @@ class Walk(LogStory):
         self.observe(0)
         self.settle()
         assert "replaced or truncated" in str(self.account("indexer")["partitions"]), self.account("indexer")
+        self.wait_logged_loss(0, 0)
 
     def roll_over(self):
         newest = max(index for index in self.indices() if index.startswith("logs-0"))

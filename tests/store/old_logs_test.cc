@@ -152,6 +152,7 @@ TEST(OldLogs, KeepEveryKindOfEventOfTheFirstFormat) {
                                             "node_removal_cancelled",
                                             "indices_spared",
                                             "lifecycle_changed",
+                                            "messages_lost",
                                             "index_drop_intended",
                                             "kept_began",
                                             "kept_ended",
@@ -273,7 +274,7 @@ TEST(OldLogs, KeepTheEventsOfASecondChance) {
 TEST(OldLogs, KeepTheEventsOfTheLogPlatform) {
   const std::set<std::string> kinds = kinds_below("format-1-logs/");
   for (const char* kind : {"content_changed", "documents_read", "indices_spared", "lifecycle_changed",
-                           "keystore_changed", "drill_changed"})
+                           "keystore_changed", "drill_changed", "messages_lost"})
     EXPECT_TRUE(kinds.contains(kind)) << kind;
 }
 

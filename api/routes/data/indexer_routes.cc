@@ -36,9 +36,9 @@ json::object offset_counts_json(const signals::OffsetCounts& counts) {
 
 json::object partition_json(const signals::PartitionReading& partition) {
   json::array losses;
-  for (const signals::LostOffsets& loss : partition.losses) {
-    json::object one{{"found_at", to_rfc3339(loss.found_at)}, {"why", reports::loss_in_words(partition, loss)}};
-    if (loss.count != 0) one.insert({{"first", loss.first}, {"last", loss.first + loss.count - 1}});
+  for (const model::LostRange& loss : partition.losses) {
+    json::object one{{"found_at", to_rfc3339(from_us(loss.found_at_us()))}, {"why", model::loss_in_words(loss)}};
+    if (loss.count() != 0) one.insert({{"first", loss.first()}, {"last", loss.first() + loss.count() - 1}});
     losses.push_back(std::move(one));
   }
   return {{"topic", partition.topic},     {"partition", partition.partition},

@@ -25,17 +25,17 @@ void add_about(const Reporter& reporter, const std::string& name, ConditionType 
 
 void report_indexer(const std::string& name, const signals::IndexerReading& reading, Time now,
                     const Reporter& reporter) {
-  const signals::PartitionReading* lost = nullptr;
+  const model::LostRange* lost = nullptr;
   const signals::PartitionReading* rejected = nullptr;
   for (const signals::PartitionReading& one : reading.partitions) {
-    if (!one.losses.empty() && (lost == nullptr || one.losses.back().found_at > lost->losses.back().found_at))
-      lost = &one;
+    if (!one.losses.empty() && (lost == nullptr || one.losses.back().found_at_us() > lost->found_at_us()))
+      lost = &one.losses.back();
     if (one.counts.rejected > 0 && (rejected == nullptr || one.rejected_at > rejected->rejected_at)) rejected = &one;
   }
-  if (lost != nullptr && now < lost->losses.back().found_at + kLossesAreNewFor) {
+  if (lost != nullptr && now < from_us(lost->found_at_us()) + kLossesAreNewFor) {
     add_about(reporter, name, kMessagesLost,
-              fmt::format("Indexer {} has missed messages. {}", name, loss_in_words(*lost, lost->losses.back())),
-              lost->losses.back().found_at);
+              fmt::format("Indexer {} has missed messages. {}", name, model::loss_in_words(*lost)),
+              from_us(lost->found_at_us()));
   }
   if (rejected != nullptr && now < rejected->rejected_at + kLossesAreNewFor) {
     add_about(reporter, name, kMessagesRejected,
@@ -75,15 +75,6 @@ std::string stall_of(const signals::IndexerReading& reading, Time now) {
   if (reading.still_since && reading.read_at >= *reading.still_since + kIndexerStandsFor)
     return "Messages wait, and its offsets do not move: read the logs of its instances.";
   return {};
-}
-
-std::string loss_in_words(const signals::PartitionReading& partition, const signals::LostOffsets& loss) {
-  if (loss.count == 0) {
-    return fmt::format("Partition {} of {} was replaced or truncated; Kafka cannot tell what was unread then.",
-                       partition.partition, partition.topic);
-  }
-  return fmt::format("Kafka dropped offsets {} to {} of partition {} of {} before they were read.", loss.first,
-                     loss.first + loss.count - 1, partition.partition, partition.topic);
 }
 
 void report_logs(const Situation& situation, const state::Cluster& cluster, const Reporter& reporter) {

@@ -12,7 +12,4 @@ void report_logs(const Situation& situation, const state::Cluster& cluster, cons
 /// Why the indexer does not get on, as a sentence; empty: it does.
 std::string stall_of(const signals::IndexerReading& reading, Time now);
 
-/// A sentence.
-std::string loss_in_words(const signals::PartitionReading& partition, const signals::LostOffsets& loss);
-
 }  // namespace esaas::reports

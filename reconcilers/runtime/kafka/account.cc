@@ -18,9 +18,11 @@ void add_loss(Account& account, std::int64_t first, std::int64_t count, Time now
   auto& losses = *account.mutable_losses();
   const bool continues = count > 0 && !losses.empty() && losses.rbegin()->count() > 0 &&
                          losses.rbegin()->first() + losses.rbegin()->count() == first;
+  // The controller logs what is newer than its last record, and the instances' clocks may differ.
+  const std::int64_t found_at_us = std::max(to_us(now), losses.empty() ? 0 : losses.rbegin()->found_at_us() + 1);
   if (!continues) losses.Add()->set_first(first);
   losses.rbegin()->set_count(losses.rbegin()->count() + count);
-  losses.rbegin()->set_found_at_us(to_us(now));
+  losses.rbegin()->set_found_at_us(found_at_us);
   if (losses.size() > kLossesKept) losses.erase(losses.begin());
 }
 

@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "core/base/text.h"
+#include "core/model/lost_range.h"
 #include "reconcilers/runtime/kafka/anchors.h"
 #include "reconcilers/runtime/kafka/error_text.h"
 #include "reconcilers/runtime/kafka/partitions.h"
@@ -227,8 +228,8 @@ class Member final : public GroupReader {
       return {};
     }
     if (account.next() < start) {
-      round_.losses.push_back(fmt::format("Kafka dropped offsets {} to {} of partition {} of {} before they were read.",
-                                          account.next(), start - 1, name.second, name.first));
+      round_.losses.push_back(
+          model::loss_in_words(model::lost_range(name.first, name.second, account.next(), start - account.next(), 0)));
     }
     lose_until(account, start, now_());
     return {};

@@ -14,30 +14,37 @@
 namespace esaas::kafka {
 namespace {
 
+std::vector<model::LostRange> losses_of(const Account& account, const rd_kafka_topic_partition_t& commit) {
+  std::vector<model::LostRange> losses;
+  for (const Loss& loss : account.losses())
+    losses.push_back(model::lost_range(commit.topic, commit.partition, loss.first(), loss.count(), loss.found_at_us()));
+  return losses;
+}
+
 /// Also says what an indexer will find, if it is not running.
 signals::PartitionReading reading_of(const rd_kafka_topic_partition_t& commit, std::int64_t start, std::int64_t end,
                                      Time now) {
   Account account = account_in(metadata_of(commit), commit.offset)
                         .value_or(account_from(commit.offset < 0 ? start : commit.offset, now));
+  auto committed_losses = losses_of(account, commit);
   if (account.position() > end) account = account_after(account, start, now);
   lose_until(account, start, now);
-  signals::PartitionReading reading{.topic = commit.topic,
-                                    .partition = commit.partition,
-                                    .end = std::max(end, account.next()),
-                                    .counts = {.earlier = account.first(),
-                                               .indexed = account.taken() - account.rejected(),
-                                               .rejected = account.rejected(),
-                                               .skipped = account.skipped(),
-                                               .lost = account.lost(),
-                                               .waiting = std::max<std::int64_t>(end - account.next(), 0)},
-                                    .rewound = account.next() - account.position(),
-                                    .is_replaying = account.has_replay(),
-                                    .rejected_at = from_us(account.rejected_at_us()),
-                                    .rejected_as = account.rejected_as(),
-                                    .stall = account.stall()};
-  for (const Loss& loss : account.losses())
-    reading.losses.push_back({from_us(loss.found_at_us()), loss.first(), loss.count()});
-  return reading;
+  return {.topic = commit.topic,
+          .partition = commit.partition,
+          .end = std::max(end, account.next()),
+          .counts = {.earlier = account.first(),
+                     .indexed = account.taken() - account.rejected(),
+                     .rejected = account.rejected(),
+                     .skipped = account.skipped(),
+                     .lost = account.lost(),
+                     .waiting = std::max<std::int64_t>(end - account.next(), 0)},
+          .rewound = account.next() - account.position(),
+          .is_replaying = account.has_replay(),
+          .losses = losses_of(account, commit),
+          .committed_losses = std::move(committed_losses),
+          .rejected_at = from_us(account.rejected_at_us()),
+          .rejected_as = account.rejected_as(),
+          .stall = account.stall()};
 }
 
 Result<Lag> lag_of(rd_kafka_t* handle, rd_kafka_t* group, const std::set<std::string>& topics, Deadline deadline,

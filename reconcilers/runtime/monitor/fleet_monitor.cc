@@ -184,6 +184,8 @@ class FleetMonitor final : public Monitor {
         auto& reading = watched->logs.indexers[name];
         reading = std::make_shared<const signals::IndexerReading>(indexer_reading(reading.get(), lag, ground_.now()));
         publish_logs(*watched);
+        if (lag && watched_.contains(watched->cluster->created_seq()))
+          log_losses(*watched->cluster, name, *lag, ground_.front);
       });
     }
     if (!watched->is_counting) count_matches(watched);

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "core/state/monitoring.h"
 #include "reconcilers/runtime/kafka/peek.h"
 
 namespace esaas::monitor {
@@ -44,6 +45,18 @@ signals::IndexerReading indexer_reading(const signals::IndexerReading* before, c
   const bool stands = before != nullptr && before->still_since && before->committed == reading.committed;
   reading.still_since = stands ? before->still_since : now;
   return reading;
+}
+
+void log_losses(const state::Cluster& cluster, const std::string& group, const kafka::Lag& lag, loop::Front& front) {
+  std::vector<model::LostRange> ranges;
+  for (const signals::PartitionReading& partition : lag.partitions) {
+    for (const model::LostRange& range : partition.committed_losses) ranges.emplace_back(range).set_group(group);
+  }
+  if (ranges.empty() || state::unlogged_losses(cluster, ranges).empty()) return;
+  std::vector<loop::Submission> notes(1);
+  notes.front().command = command::NoteLosses{cluster.name(), std::move(ranges)};
+  // What is refused now is tried again with the next reading.
+  front.submit(std::move(notes), [](const auto&) {});
 }
 
 void LagReads::read_last(const std::string& kafka, std::string topic, std::function<void(Messages)> answer) {

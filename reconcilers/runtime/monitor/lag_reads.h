@@ -8,6 +8,7 @@
 #include <set>
 
 #include "core/signals/meter.h"
+#include "reconcilers/loop/front.h"
 #include "reconcilers/runtime/kafka/lag.h"
 #include "reconcilers/runtime/kafka/record.h"
 #include "reconcilers/runtime/monitor/trouble.h"
@@ -50,5 +51,8 @@ class LagReads {
 signals::Stats offsets_of(const kafka::Lag& lag);
 /// `before` is null at the first read.
 signals::IndexerReading indexer_reading(const signals::IndexerReading* before, const Result<kafka::Lag>& lag, Time now);
+
+/// Submits the losses in the indexer's accounts that the event log lacks.
+void log_losses(const state::Cluster& cluster, const std::string& group, const kafka::Lag& lag, loop::Front& front);
 
 }  // namespace esaas::monitor

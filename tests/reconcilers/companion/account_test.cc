@@ -26,6 +26,13 @@ TEST(Accounts, CountEachOffsetOnceThroughARewind) {
   EXPECT_EQ(account.losses(0).first(), 13);
 }
 
+TEST(Accounts, OrderTheirLossesWhateverTheClockSays) {
+  Account account = account_from(0, kAccountBegan);
+  lose_until(account, 5, kAccountBegan);
+  account = account_after(account, 0, kAccountBegan - std::chrono::hours{1});
+  EXPECT_GT(account.losses(1).found_at_us(), account.losses(0).found_at_us());
+}
+
 TEST(Accounts, AreOnlyTakenFromTheirOwnCommitsAndOnlyIfTheyAddUp) {
   Account account = account_from(0, kAccountBegan);
   take_offset(account, 4);
