@@ -116,6 +116,22 @@ Result<Events> begin(const state::Cluster& cluster, const std::string& id, const
   return refuse("name", "companion " + after.name() + " already has these values", "changes_something");
 }
 
+Events begin_correction(const state::Cluster& cluster, const std::string& id, const model::SetCompanion& request,
+                        const model::NodeGroup& former) {
+  const model::NodeGroup& now = *state::find_group(cluster.spec(), request.name());
+  Events events;
+  const auto add_changes = [&](const model::NodeGroup& from, const model::NodeGroup& to) {
+    if (!state::is_same_definition(from, to)) events.push_back(redefined(from, to));
+    if (!same(from.resources(), to.resources())) events.push_back(resized(to.name(), from.resources(), to.resources()));
+  };
+  add_changes(now, former);
+  events.push_back(started(id));
+  const model::NodeGroup after = companion_group(&now, request);
+  add_changes(former, after);
+  if (now.count() != after.count()) events.push_back(scaled(after.name(), now.count(), after.count()));
+  return events;
+}
+
 Result<Events> begin(const state::Cluster& cluster, const std::string& id, const model::RemoveCompanion& request) {
   ESAAS_CHECK(must_run(cluster));
   ESAAS_TRY(const model::NodeGroup* group, installed_companion(cluster, request.name()));

@@ -26,4 +26,9 @@ Result<Events> begin(const state::Cluster& cluster, const std::string& id, const
 /// kNotFound also for one that was removed.
 Result<const model::NodeGroup*> installed_companion(const state::Cluster& cluster, const std::string& name);
 
+/// For a request that `begin` accepts, in place of an update that has not finished. That update is taken back to
+/// `former` first, so that an undo or a cancel of this one restores what has run.
+Events begin_correction(const state::Cluster& cluster, const std::string& id, const model::SetCompanion& request,
+                        const model::NodeGroup& former);
+
 }  // namespace esaas::command

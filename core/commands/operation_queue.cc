@@ -10,6 +10,7 @@
 #include "core/commands/begin.h"
 #include "core/commands/cancel.h"
 #include "core/commands/cluster_security.h"
+#include "core/commands/companions.h"
 #include "core/commands/copies.h"
 #include "core/commands/corrections.h"
 #include "core/commands/kinds.h"
@@ -60,12 +61,25 @@ Result<Events> begin_rehearsal(const state::Cluster& cluster, const std::string&
   return Events{started(operation_id)};
 }
 
+/// Null unless both update the same companion.
+const model::NodeGroup* companion_before(const state::Operation& active, const model::Request& request) {
+  const std::string& name = request.set_companion().name();
+  // What an undo has found is what it was meant to remove.
+  if (!request.has_set_companion() || !request.undoes().empty() || !active.request().undoes().empty() ||
+      active.request().set_companion().name() != name)
+    return nullptr;
+  const model::NodeGroup* group = state::find_group(active.spec_before(), name);
+  return group != nullptr && group->count() != 0 ? group : nullptr;
+}
+
 /// `active` is the operation whose place this one takes; null: nobody has it.
 Result<Events> begin_in_place_of(const state::Operation* active, const state::Cluster& cluster,
                                  const std::string& operation_id, const model::Request& request,
                                  const std::string& why_stuck) {
   if (model::is_rehearsal_only(request)) return begin_rehearsal(cluster, operation_id, request);
   ESAAS_TRY(Events events, begin_kind(cluster, operation_id, request));
+  if (const model::NodeGroup* former = active == nullptr ? nullptr : companion_before(*active, request))
+    events = begin_correction(cluster, operation_id, request.set_companion(), *former);
   if (active != nullptr && request.delete_().keep_s() > 0) {
     // An undelete has to start the nodes, and nobody would take the change back then.
     const Events back = configuration_back(cluster, *active);

@@ -13,8 +13,9 @@ constexpr char kArchive[] = "program.tar.gz";
 
 /// The task fetches it, so it reaches no file or host that the tenant could not reach otherwise.
 constexpr char kFetchArtifact[] =
-    R"sh(curl --fail --silent --show-error --location --retry 3 --speed-time 60 --globoff \
-  --output artifact --url "$ESAAS_PARAMETER_ARTIFACT" || { echo 'ERROR: The artifact could not be fetched.' >&2; exit 1; }
+    R"sh(said=$(curl --fail --silent --show-error --location --retry 3 --speed-time 60 --globoff \
+  --output artifact --url "$ESAAS_PARAMETER_ARTIFACT" 2>&1) ||
+  { echo "ERROR: The artifact could not be fetched: $(echo "$said" | tail -n 1)" >&2; exit 1; }
 found=$(sha256sum < artifact | cut -c 1-64)
 [ "$found" = "$ESAAS_PARAMETER_ARTIFACT_SHA256" ] ||
   { echo "ERROR: The artifact has the SHA-256 $found, not $ESAAS_PARAMETER_ARTIFACT_SHA256." >&2; exit 1; }

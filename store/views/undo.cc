@@ -88,6 +88,8 @@ Result<Changes> changes_of_operation(const EventLog& log, std::string_view id) {
   for (;;) {
     ESAAS_TRY(const event::Event* event, walk.next());
     if (event == nullptr) break;
+    // Before its start it has only taken back the operation that it replaces.
+    if (event->has_operation_started() && event->operation_started().id() == id) all = {};
     if (event->has_elasticsearch_request_answered()) {
       const auto& answered = event->elasticsearch_request_answered();
       const auto found = asked.find(answered.request_seq());

@@ -178,6 +178,8 @@ class Companions(ClusterStory):
             broken = self.set("page", "page", "--parameter", "title=broken", wait=False)
             self.esaas.wait("the failure is explained", lambda: "no such title" in str(self.listed()["page"]))
             assert [ask(address, "/page.json") for address in self.healthy("page")] == [page]
+            if count == 1:  # the undo of a correction skips the broken definition too
+                broken = self.set("page", "page", "--parameter", "title=broken", "--constraint", "hostname unique", wait=False)
             self.undo(broken)
             assert [ask(address, "/page.json") for address in self.healthy("page")] == [page] * count
             self.report(f"of {count} instances, one served through a broken update")

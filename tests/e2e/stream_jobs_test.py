@@ -63,7 +63,7 @@ class Job(LogStory):
         return ("job", "--kind", self.program, "--kafka", "logs", "--topic", "orders", *(f"--parameter={one}" for one in parameters))
 
     def write(self, count=300):
-        self.kafka.produce("orders", [json.dumps({"id": str(n)}) for n in range(self.written, self.written + count)])
+        self.kafka.produce("orders", [json.dumps({"id": str(n), "text": "测试 Köln"}, ensure_ascii=False) for n in range(self.written, self.written + count)])
         self.written += count
 
     def wait_all(self, what):
@@ -97,8 +97,10 @@ class Job(LogStory):
         self.write()
         self.do("companion set", *self.job_words("first"))
         if self.program in WORKERS:
-            self.do("companion set", "workers", "--kind", f"{self.program}-worker", "--count", "2", "--parameter", "sibling=job",
-                    *WORKERS[self.program])
+            words = ("workers", "--kind", f"{self.program}-worker", "--count", "2", "--parameter", "sibling=job")
+            self.esaas.run("cluster", "companion", "set", self.name, *words, "--mem-mib", "768")
+            self.esaas.wait("the size is named", lambda: any("needs at least 1024 MiB" in one for one in self.conditions().values()), 180)
+            self.do("companion set", *words, *WORKERS[self.program])
         self.wait_all("the job runs")
         assert self.program not in WORKERS or len(self.processes(WORKER_PROCESSES[self.program])) == 2
         (main,) = self.processes(MAIN_PROCESSES[self.program])
@@ -117,9 +119,9 @@ class Job(LogStory):
         self.wait_all(what)
 
     def update(self):
-        """The label shows which version has written a document."""
+        """The label shows which version has written a document. It is one argument, and looks like an option of Flink's."""
         before = set(self.processes(""))
-        self.do("companion set", *self.job_words("second"))
+        self.do("companion set", *self.job_words("'-s second' --host elsewhere"))
         self.esaas.wait("the former job has ended", lambda: not before & set(self.processes("")), 300)
         self.write()
         self.wait_all("the job is updated")

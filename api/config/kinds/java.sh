@@ -22,6 +22,18 @@ if [ -n "$ESAAS_CA$ESAAS_KAFKA_CA" ]; then
   JAVA_TOOL_OPTIONS="$JAVA_TOOL_OPTIONS -Djavax.net.ssl.trustStore=$PWD/trusted -Djavax.net.ssl.trustStorePassword=changeit"
 fi
 
+# With less the process starts, and so passes for healthy, but runs out of memory at its first work.
+needs_mib() {
+  [ "$ESAAS_MEM_MIB" -ge "$1" ] || { echo "ERROR: It needs at least $1 MiB of memory$2, and has $ESAAS_MEM_MIB." >&2; exit 1; }
+}
+
+# with_arguments COMMAND...: runs it with the job's arguments. xargs knows quotes, and expands nothing.
+with_arguments() {
+  printf '%s\n' "$ESAAS_PARAMETER_ARGUMENTS" | xargs -r printf '%s\n' > tmp/arguments
+  while IFS= read -r word; do set -- "$@" "$word"; done < tmp/arguments
+  exec "$@"
+}
+
 # An update starts the successor first, and a lost agent may come back. Only the holder of the lock runs the job.
 lock_folder() {
   exec 9> "$ESAAS_FOLDER/lock"

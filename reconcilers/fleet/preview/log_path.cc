@@ -50,12 +50,28 @@ void add_indexer_warnings(const state::Cluster& cluster, const model::SetCompani
   }
 }
 
+void add_job_warnings(const state::Cluster& cluster, const model::SetCompanion& request,
+                      std::vector<std::string>& told) {
+  const model::NodeGroup* before = state::find_group(cluster.spec(), request.name());
+  if (before == nullptr || state::parameter_of(before->companion(), model::kArtifactParameter).empty()) return;
+  if (before->count() == 0) {
+    told.emplace_back(
+        "It resumes from the checkpoints and offsets of the removed job of this name. To start afresh, give it another "
+        "name.");
+  } else if (!state::is_same_definition(*before, command::companion_group(before, request))) {
+    told.emplace_back(
+        "A job with checkpoints pauses until its new instance has restored them, which is after this operation has "
+        "ended.");
+  }
+}
+
 }  // namespace
 
 std::vector<std::string> log_path_warnings(const state::Cluster& cluster, const model::Request& request) {
   std::vector<std::string> told;
   if (request.set_companion().kind() == model::kIndexerKind)
     add_indexer_warnings(cluster, request.set_companion(), told);
+  if (request.has_set_companion()) add_job_warnings(cluster, request.set_companion(), told);
   if (request.has_delete_() && state::leads_to_source(cluster)) {
     for (const model::NodeGroup& group : cluster.spec().node_groups()) {
       if (group.count() == 0 || !group.companion().has_kafka()) continue;

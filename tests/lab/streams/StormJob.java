@@ -15,6 +15,13 @@ import org.apache.storm.tuple.Values;
 
 /** Copies the messages of a topic into an index of a secured cluster. */
 public class StormJob {
+  /** EsIndexBolt sends Latin-1, so other characters need the escapes of JSON. */
+  static String ascii(String json) {
+    StringBuilder escaped = new StringBuilder();
+    json.chars().forEach(one -> escaped.append(one < 128 ? String.valueOf((char) one) : String.format("\\u%04x", one)));
+    return escaped.toString();
+  }
+
   public static void main(String[] arguments) throws Exception {
     Map<String, String> given = System.getenv();
     String index = given.get("ESAAS_PARAMETER_INDEX");
@@ -23,7 +30,7 @@ public class StormJob {
         .setProp("group.id", given.get("ESAAS_KAFKA_GROUP"))
         .setOffsetCommitPeriodMs(1000)
         .setRecordTranslator(
-            message -> new Values(message.value().replace("}", ",\"label\":\"" + label + "\"}"), index, "_doc",
+            message -> new Values(ascii(message.value().replace("}", ",\"label\":\"" + label + "\"}")), index, "_doc",
                 message.partition() + "-" + message.offset()),
             new Fields("source", "index", "type", "id"));
     String login = Base64.getEncoder().encodeToString((given.get("ESAAS_USER") + ":" + given.get("ESAAS_PASSWORD")).getBytes());

@@ -118,7 +118,8 @@ TEST(CompanionLaunch, AnArtifactRunsOnlyWithItsChecksum) {
   };
   EXPECT_EQ(run("file:///dev/null", of_nothing), "artifact\n");
   EXPECT_EQ(run("file:///dev/null", "0"), "ERROR: The artifact has the SHA-256 " + of_nothing + ", not 0.\n");
-  EXPECT_THAT(run("file:///no/such.jar", of_nothing), testing::EndsWith("ERROR: The artifact could not be fetched.\n"));
+  EXPECT_THAT(run("file:///no/such.jar", of_nothing),
+              testing::StartsWith("ERROR: The artifact could not be fetched: curl: (37)"));
 }
 
 TEST(KibanaLaunch, FindsTheVendorsFolderAndTurnsOffTheSecurityPluginOfAnOpenCluster) {

@@ -7,6 +7,7 @@
 #include "core/base/proto_json.h"
 #include "core/commands/corrections.h"
 #include "core/model/address.h"
+#include "core/state/companions.h"
 #include "reconcilers/companions/built_in.h"
 #include "tests/reconcilers/world.h"
 
@@ -212,6 +213,15 @@ TEST_F(CompanionLife, ABrokenUpdateTakesOneInstanceAndIsCorrected) {
   EXPECT_EQ(run(into("next")), 2U);
   EXPECT_EQ(healthy().count("next"), 3U);
   EXPECT_TRUE(is_done());
+}
+
+TEST_F(CompanionLife, TheWayBackFromACorrectionLeadsToWhatHasRun) {
+  run(into("good"));
+  run(into("broken"));
+  run(indexer(R"("resources":{"mem_mib":999999})"));
+  world_.control(command::OperationVerb::kCancel);
+  EXPECT_EQ(run(), 1U);
+  EXPECT_EQ(state::parameter_of(state::find_group(world_.cluster().spec(), "indexer")->companion(), "index"), "good");
 }
 
 TEST_F(CompanionLife, ConstraintsThatNoAgentMeetsAreCancelled) {
