@@ -121,6 +121,8 @@ inline constexpr Engines kDataStreams{since({7, 9}), kAllVersions};
 inline constexpr Engines kCopiedFrom{{.from = {2, 3}, .until = {10}}, before({4})};
 /// A data stream's time field may have another name than @timestamp.
 inline constexpr Engines kNamedTimestamp{.opensearch = kAllVersions};
+/// node.store.allow_mmap turns off memory mapping, and with it the bootstrap check of vm.max_map_count.
+inline constexpr Engines kDoWithoutMmap{.elasticsearch = since({6, 7}), .opensearch = kAllVersions};
 /// The S3 client reads the token of a service account only through a link in the configuration folder.
 inline constexpr Engines kLinkedWebIdentity{.elasticsearch = since({8})};
 /// The default build has a template that makes a data stream of each name like logs-*-*.

@@ -139,6 +139,12 @@ constexpr std::string_view kLinkWebIdentity =
     R"({ [ -z "$AWS_WEB_IDENTITY_TOKEN_FILE" ] || { mkdir -p conf/repository-s3 && )"
     R"(ln -sf "$AWS_WEB_IDENTITY_TOKEN_FILE" conf/repository-s3/aws-web-identity-token-file; }; } && )";
 
+/// A Pod cannot raise the limit, and with less the engine refuses to start.
+constexpr std::string_view kAvoidMmap =
+    R"sh({ [ "$(cat /proc/sys/vm/max_map_count)" -ge 262144 ] || { )sh"
+    R"(echo "WARNING: vm.max_map_count is below 262144 on this machine, so indices are read without mmap." >&2 && )"
+    R"(echo "node.store.allow_mmap: false" >> conf/@PRODUCT@.yml; }; } && )";
+
 /// Runs what is in brackets before it as `$node`, and looks for a socket of that process, or of its child (8.x on),
 /// that listens on the HTTP port: neighbours on other addresses of the machine may have the same one. /proc needs no
 /// tool that an agent could lack.
@@ -255,6 +261,8 @@ Result<model::LaunchSpec> LaunchDialect::render(const LaunchInput& input, const 
   command += security(input);
   command += node_files_command(input);
   if (model::is_scheduled(input.place) && can::kLinkedWebIdentity.contains(input.version)) command += kLinkWebIdentity;
+  if (model::is_scheduled(input.place) && can::kDoWithoutMmap.contains(input.version))
+    command += replaced(std::string(kAvoidMmap), "@PRODUCT@", product);
   command += before_start();
   // A killed node acknowledges nothing more, and its synced translog has what it acknowledged before.
   const bool is_killed_outright = can::kLoseWritesInShutdown.contains(input.version);

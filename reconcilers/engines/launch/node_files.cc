@@ -40,6 +40,19 @@ constexpr std::string_view kFirstKeystore =
     R"sh({ [ -n "$ESAAS_KEYSTORE" ] || { echo "ERROR: The controller could not read the keystore: see its log." >&2; exit 1; }; } &&
 (umask 077 && echo "${ESAAS_KEYSTORE%%,*}" > conf/seal.key) && printf %s "$ESAAS_KEYSTORE" | put_keystore && unset ESAAS_KEYSTORE && )sh";
 
+/// The vendors' images have no openssl, but a whole JDK.
+constexpr std::string_view kDecrypt =
+    R"sh(decrypt() { if openssl version > /dev/null 2>&1; then openssl enc -d -aes-256-cbc -pbkdf2 -pass file:conf/seal.key; return; fi
+echo 'import java.nio.file.*; import javax.crypto.*; import javax.crypto.spec.*;
+class Decrypt { public static void main(String[] none) throws Exception { byte[] text = System.in.readAllBytes();
+char[] password = Files.readString(Path.of("conf/seal.key")).strip().toCharArray();
+var derivation = new PBEKeySpec(password, java.util.Arrays.copyOfRange(text, 8, 16), 10000, 384);
+byte[] key = SecretKeyFactory.getInstance("PBKDF2WithHmacSHA256").generateSecret(derivation).getEncoded();
+Cipher cipher = Cipher.getInstance("AES/CBC/PKCS5Padding");
+cipher.init(Cipher.DECRYPT_MODE, new SecretKeySpec(key, 0, 32, "AES"), new IvParameterSpec(key, 32, 16));
+System.out.writeBytes(cipher.doFinal(text, 16, text.length - 16)); System.out.flush(); } }' > conf/Decrypt.java &&
+"${JAVA_HOME:-$home/jdk}"/bin/java -Xmx48m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xlog:disable conf/Decrypt.java; } && )sh";
+
 /// The tag is checked before anything is decrypted (runtime/tls/seal.h). No secret is an argument of a process.
 constexpr std::string_view kLoop =
     R"sh((umask 077 && echo "user = \"@USER@:$ESAAS_FILES_PASSWORD\"" > conf/files.curl) &&
@@ -50,7 +63,7 @@ part() { sed -n "s/.*\"$1=\([^\"]*\)\".*/\1/p" conf/parcel; }
 digest() { sha256sum | cut -c 1-64; }
 unseal() { [ -f conf/seal.key ] || return 0; sealed=$(part sealed)
 [ "${sealed%%.*}" = "$({ cat conf/seal.key; printf %s "$seq.${sealed#*.}" | digest; } | digest)" ] &&
-plain=$(printf %s "${sealed#*.}" | base64 -d | openssl enc -d -aes-256-cbc -pbkdf2 -pass file:conf/seal.key) &&
+plain=$(printf %s "${sealed#*.}" | base64 -d | decrypt) &&
 printf %s "$plain" | put_keystore; }
 offered() { sed -n 's/.*"@SEQ_PREFIX@\([0-9]\{1,18\}\)".*/\1/p'; }
 while sleep 3 && kill -0 $$ 2>/dev/null; do
@@ -61,7 +74,7 @@ if [ -n "$seq" ] && [ $kind != _template ]; then kinds=$kind receipt='{"template
 [ "$(offered < conf/parcel)" = "$seq" ] || continue
 if part files | put_files && unseal; then
 ask of-@NODE@ -o /dev/null -X PUT -H 'Content-Type: application/json' -d "$receipt" && have=$seq
-else echo "ERROR: The changed files or keystore could not be unpacked. That needs openssl." >&2; sleep 60; fi
+else echo "ERROR: The changed files or keystore could not be unpacked. That needs openssl or a JDK." >&2; sleep 60; fi
 done ) & } && )sh";
 
 }  // namespace
@@ -106,6 +119,7 @@ std::string node_files_command(const LaunchInput& input) {
   loop = replaced(loop, "@ACCESS@", input.secure ? "--cacert conf/ca.crt --config conf/files.curl" : "");
   loop = replaced(loop, "@RECEIPT@", "'" + template_head(input.version, "'$seq'") + "}'");
   loop = replaced(loop, "@NODE@", shell_word(input.node));
+  if (input.has_keystore) text += kDecrypt;
   return text + replaced(loop, "@URL@", shell_word(url));
 }
 

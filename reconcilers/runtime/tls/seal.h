@@ -1,6 +1,6 @@
 #pragma once
-// Encrypts a secret for a node's shell, which has only `openssl enc` and `sha256sum` (engines/launch/node_files.cc).
-// Thread-safe.
+// Encrypts a secret for a node's shell, which has only `sha256sum`, and `openssl enc` or Java
+// (engines/launch/node_files.cc). Thread-safe.
 
 #include <string>
 #include <string_view>
