@@ -54,14 +54,14 @@ target_include_directories(esaas_console PRIVATE ${PROJECT_SOURCE_DIR})
 esaas_library(esaas_server PRECOMPILED edge
   SOURCES auth/*.cc config/*.cc http/*.cc messages/*.cc routes/**.cc serve/*.cc
   DEPS esaas_runtime esaas_console esaas_description
-  PRIVATE_DEPS esaas_embedded re2 PkgConfig::CJOSE PkgConfig::XLSXWRITER PkgConfig::SODIUM ICU::uc)
+  PRIVATE_DEPS esaas_embedded re2 yaml-cpp PkgConfig::CJOSE PkgConfig::XLSXWRITER PkgConfig::SODIUM ICU::uc)
 target_sources(esaas_server PRIVATE ${route_table})
 add_dependencies(esaas_server esaas_routes)
 
 esaas_library(esaas_cli PRECOMPILED edge
   SOURCES cli/**.cc marathon/*.cc
   DEPS esaas_server
-  PRIVATE_DEPS re2 yaml-cpp PkgConfig::SODIUM ICU::uc)
+  PRIVATE_DEPS re2 PkgConfig::SODIUM ICU::uc)
 
 esaas_program(esaas PRECOMPILED edge SOURCES main.cc DEPS esaas_cli esaas_embedded esaas_allocator)
 target_compile_definitions(esaas PRIVATE ESAAS_VERSION="${PROJECT_VERSION}")

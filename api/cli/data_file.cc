@@ -6,7 +6,7 @@
 #include <fstream>
 #include <utility>
 
-#include "api/cli/yaml_text.h"
+#include "api/config/yaml_text.h"
 #include "core/base/json_reading.h"
 #include "core/base/proto_json.h"
 #include "core/base/saved_text.h"
@@ -84,7 +84,7 @@ Result<DataFile> open_data_file(const std::string& path, std::string_view field)
   if (text.find_first_not_of(" \t\r\n") == std::string::npos) {
     return fail(ErrorCode::kInvalidArgument, path + " is empty", std::string(field), "json");
   }
-  auto value = looks_like_json(text) ? parse_json(text, path) : parse_yaml(text);
+  auto value = looks_like_json(text) ? parse_json(text, path) : config::parse_yaml(text);
   if (value) return DataFile{path, std::move(text), std::move(*value)};
   Error error = std::move(value).error();
   if (!looks_like_json(text)) error.detail = path + ": " + error.detail;

@@ -11,7 +11,7 @@
 #include <sstream>
 #include <utility>
 
-#include "api/cli/yaml_text.h"
+#include "api/config/yaml_text.h"
 #include "core/base/proto_json.h"
 #include "core/base/text.h"
 #include "core/base/url.h"
@@ -123,7 +123,7 @@ void Session::print_data(const json::value& value) const { std::cout << data_tex
 
 std::string Session::data_text(const json::value& value) const {
   const bool is_further = json && std::exchange(use->format, true);
-  return output == "yaml" ? (is_further ? "---\n" : "") + to_yaml(value) : json::serialize(value) + "\n";
+  return output == "yaml" ? (is_further ? "---\n" : "") + config::to_yaml(value) : json::serialize(value) + "\n";
 }
 
 void Session::print_outcome(const json::value& answer, const std::string& sentence) const {

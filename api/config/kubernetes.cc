@@ -5,7 +5,9 @@
 #include <algorithm>
 
 #include "api/config/sources.h"
+#include "api/config/yaml_text.h"
 #include "core/base/contains.h"
+#include "reconcilers/kubernetes/manifests/overlay.h"
 
 namespace esaas::api::config {
 namespace {
@@ -58,6 +60,16 @@ void read_network(TableReader& reader, kubernetes::Options& options) {
   reader.texts("reaches", options.reaches);
 }
 
+void read_overlay(TableReader& reader, kubernetes::Options& options) {
+  std::string text;
+  reader.text("overlay", text);
+  if (text.empty()) return;
+  const auto overlay = parse_yaml(text);
+  const auto checked = overlay ? kubernetes::check_overlay(*overlay) : std::unexpected(overlay.error());
+  if (!checked) return reader.mistake("overlay", checked.error().detail);
+  options.overlay = overlay->get_object();
+}
+
 kubernetes::Options read_options(TableReader& reader) {
   kubernetes::Options options;
   options.name = "kubernetes";
@@ -77,6 +89,11 @@ kubernetes::Options read_options(TableReader& reader) {
   reader.flag("limits_cpu", options.limits_cpu);
   read_labels(reader, "node_selector", options.node_selector);
   reader.texts("tolerations", options.tolerations);
+  reader.texts("removal_taints", options.removal_taints);
+  options.drain_s = static_cast<std::uint32_t>(reader.number("drain_s", options.drain_s, 10, 86'400));
+  reader.text("controller_machine", options.controller_machine);
+  reader.texts("controller_claims", options.controller_claims);
+  read_overlay(reader, options);
   read_network(reader, options);
   return options;
 }

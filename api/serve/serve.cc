@@ -7,6 +7,7 @@
 #include <chrono>
 #include <iostream>
 #include <optional>
+#include <utility>
 
 #include "api/config/load.h"
 #include "api/serve/controller_life.h"
@@ -18,6 +19,7 @@
 #include "api/serve/wiring.h"
 #include "core/base/backoff.h"
 #include "reconcilers/kubernetes/client/kubeconfig.h"
+#include "reconcilers/kubernetes/platform/drains.h"
 #include "reconcilers/runtime/ha/keys.h"
 #include "reconcilers/runtime/host/life_clock.h"
 #include "reconcilers/runtime/host/remote_access.h"
@@ -101,9 +103,32 @@ class Service {
       if (const auto started = life.start(); !started) return end_by(started.error());
       pause_ = kLookEvery;
       while (!life.clock().is_over(loop::read_clocks())) {
-        if (const auto received = wait_for_signal(signals_, kLookEvery)) return end_by(*received);
+        if (const auto received = wait_for_signal(signals_, kLookEvery)) {
+          finish_drain(life.front());
+          return end_by(*received);
+        }
       }
       log::info("begins_anew", {{"why", "the system clock was changed"}});
+    }
+  }
+
+  /// A drain evicts the controller's Pod at once, and then waits for Pods that only the controller can stop. So it
+  /// works on in its grace period, until a second signal at most.
+  void finish_drain(loop::Front& front) const {
+    // The cordon may reach the controller after the signal, and a Pod that moves waits for its machine for a moment.
+    constexpr int kQuietSeconds = 5;
+    for (const kubernetes::Config& one : config_.kubernetes) {
+      bool has_told = false;
+      for (int quiet_s = 0; !one.options.controller_machine.empty() && quiet_s < kQuietSeconds; ++quiet_s) {
+        if (wait_for_signal(signals_, std::chrono::seconds{1})) return;
+        const loop::Picture fleet = front.picture();
+        const auto needs_it = [&](const auto& cluster) {
+          return kubernetes::is_needed_by_drain(one.options, *fleet.head, *cluster);
+        };
+        if (std::ranges::none_of(fleet.clusters, needs_it)) continue;
+        quiet_s = 0;
+        if (!std::exchange(has_told, true)) log::info("stays_for_drain", {{"machine", one.options.controller_machine}});
+      }
     }
   }
 

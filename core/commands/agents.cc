@@ -9,6 +9,7 @@
 #include "core/commands/checks.h"
 #include "core/commands/validate.h"
 #include "core/events/event.pb.h"
+#include "core/state/kept.h"
 #include "core/state/timetable.h"
 
 namespace esaas::command {
@@ -192,9 +193,10 @@ Result<Events> decide(const state::FleetState& state, const ReturnAgent& command
     }
   }
   if (!events.empty()) return events;
-  return fail(ErrorCode::kConflict,
-              "no evacuation of agent " + agent.id + " was requested; end a maintenance or drain in Mesos", "agent",
-              "is_left");
+  return fail(
+      ErrorCode::kConflict,
+      "no evacuation of agent " + agent.id + " was requested; end a maintenance, drain or cordon on its platform",
+      "agent", "is_left");
 }
 
 Result<Events> decide(const state::FleetState& state, const DeclareLost& command, const Context& context) {
@@ -203,12 +205,22 @@ Result<Events> decide(const state::FleetState& state, const DeclareLost& command
   ESAAS_CHECK(check_administrator(context));
   ESAAS_TRY(const Agent agent, find_agent(state, command.agent));
   Events events;
+  bool has_intact_volumes = false;
   for (const auto& [name, cluster] : state.clusters) {
     for (const Node& node : cluster.nodes()) {
       if (!has_place(node) || node.place().agent_id() != agent.id || node.declared_lost()) continue;
+      const bool is_intact = state::keeps_volume_without_agent(cluster, node);
+      has_intact_volumes |= is_intact;
+      if (is_intact) continue;
       if (is_seen(node)) return refuse_seen(cluster, node);
       events.push_back(declared_lost(cluster, node, command, context));
     }
+  }
+  if (events.empty() && has_intact_volumes) {
+    return fail(ErrorCode::kConflict,
+                "the volumes of the nodes on agent " + agent.id +
+                    " can follow them, so nothing is lost; esaas why says how to fence the machine",
+                "agent", "volume_follows");
   }
   if (events.empty()) return fail(ErrorCode::kConflict, "no node is placed on agent " + agent.id, "agent", "has_nodes");
   return events;

@@ -172,6 +172,7 @@ void visit(const Event& event, Visitor&& visitor) {
     case Event::kContentChanged: return std::forward<Visitor>(visitor)(event.content_changed());
     case Event::kDocumentsRead: return std::forward<Visitor>(visitor)(event.documents_read());
     case Event::kKeystoreChanged: return std::forward<Visitor>(visitor)(event.keystore_changed());
+    case Event::kOrphanReleased: return std::forward<Visitor>(visitor)(event.orphan_released());
     case Event::kMessagesLost: return std::forward<Visitor>(visitor)(event.messages_lost());
     case Event::kDrillChanged: return std::forward<Visitor>(visitor)(event.drill_changed());
     case Event::kWindowsSet: return std::forward<Visitor>(visitor)(event.windows_set());

@@ -235,6 +235,12 @@ void apply(FleetState& state, const event::OrphanReleaseIntended& payload, const
                 [](const OrphanRelease& r) { return r.volume_id(); });
 }
 
+void apply(FleetState& state, const event::OrphanReleased& payload, const event::Event&) {
+  auto& releases = *state.head.mutable_orphan_releases();
+  const auto release = std::ranges::find(releases, payload.volume_id(), &OrphanRelease::volume_id);
+  if (release != releases.end()) releases.erase(release);
+}
+
 /// An orphan's release is over with the last word on its UNRESERVE, whatever it is: what is still reserved will be
 /// offered, and found, again.
 void apply(FleetState& state, const event::MesosOperationChanged& payload, const event::Event& event) {

@@ -49,6 +49,13 @@ void apply(FleetState& state, const event::EvacuationBegan& payload, const event
 }
 
 void apply(FleetState& state, const event::EvacuationEnded& payload, const event::Event&) {
+  const Evacuation* down = find_downtime(state.head, payload.agent_id());
+  if (down != nullptr && down->cause() == payload.cause() && down->downtime().follows_cordon()) {
+    for (Evacuation& one : *state.head.mutable_evacuations()) {
+      if (one.agent_id() == payload.agent_id() && one.cause() == model::EVACUATION_CAUSE_CORDONED)
+        one.set_had_downtime(true);
+    }
+  }
   erase_evacuation(state, payload);
 }
 

@@ -42,4 +42,9 @@ void apply(Cluster& cluster, const event::ClusterDeletionDeferred& payload, cons
 void apply(Cluster& cluster, const event::ClusterUndeleted& payload, const event::Event& event);
 void apply(Cluster& cluster, const event::ProtectionChanged& payload, const event::Event& event);
 
+/// Its data is on a volume that other agents can attach, and so is not lost with its agent.
+inline bool keeps_volume_without_agent(const Cluster& cluster, const Node& node) {
+  return node.place().roams() && may_hold_data(cluster, node);
+}
+
 }  // namespace esaas::state

@@ -1,6 +1,7 @@
 #pragma once
 // All that one Kubernetes platform can be told. Plain values; api/config/esaas.example.toml explains each.
 
+#include <boost/json/object.hpp>
 #include <cstdint>
 #include <map>
 #include <string>
@@ -23,6 +24,13 @@ struct Options {
   bool limits_cpu = true;
   Labels node_selector = {};
   std::vector<std::string> tolerations = {};  ///< keys of taints
+  /// Keys of the taints with which autoscalers announce that they remove a machine.
+  std::vector<std::string> removal_taints = {"karpenter.sh/disrupted", "karpenter.sh/disruption",
+                                             "ToBeDeletedByClusterAutoscaler"};
+  std::uint32_t drain_s = 1800;
+  std::string controller_machine = {};
+  std::vector<std::string> controller_claims = {};  ///< in controller_namespace
+  boost::json::object overlay = {};                 ///< manifests/overlay.h
   bool has_cluster_load_balancers = false;
   Labels cluster_service_annotations = {};
   bool has_load_balancers = false;  ///< for places

@@ -28,9 +28,13 @@ void hold_out_of_sight(const View& view, Draft& draft, const Node& node) {
                                 : node.removing()
                                     ? "The proxy may still be running, and is stopped when the agent is back."
                                     : "Another proxy serves in its place if an agent has room.";
+  const auto ledger = view.input().ledger;
+  const auto line = std::ranges::find(ledger, node.place().volume_id(), &LedgerLine::place);
+  std::string remedy = line == ledger.end() || line->remedy.empty() ? "" : " " + line->remedy;
+  if (remedy.empty() && !state::keeps_volume_without_agent(view.cluster(), node))
+    remedy = " If the machine never comes back, give it up: esaas agent lost " + node.place().agent_id();
   draft.hold(rule::kWaitsForUnreachableTask, node.name(),
-             {"Agent " + node.place().hostname() + " is unreachable. " + meanwhile +
-                  " If the machine never comes back, give it up: esaas agent lost " + node.place().agent_id(),
+             {"Agent " + node.place().hostname() + " is unreachable. " + meanwhile + remedy,
               {figure("state", std::string(model::name_of(node.task().state()))),
                figure("since_at_us", static_cast<std::uint64_t>(node.task().state_since_at_us()))}},
              view.now() + std::chrono::minutes{1});

@@ -49,6 +49,7 @@ struct LedgerLine {
   bool wants_offer = false;       ///< of what is kept: something of it is to be given back
   /// On a scheduled platform: what keeps the place or its task from coming to be, in the platform's own words.
   std::string obstacle = {};
+  std::string remedy = {};  ///< of a place whose agent is away, where that need not be given up: a sentence
 };
 
 }  // namespace esaas::reconcile

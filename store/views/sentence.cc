@@ -272,6 +272,9 @@ std::string say(const event::DrainBegan& e) {
   return "Node " + e.node() + " is being drained of " + count(e.shards(), "shard") + ".";
 }
 std::string say(const event::DrainFinished& e) { return "Node " + e.node() + " holds no shard that the others lack."; }
+std::string say(const event::OrphanReleased& e) {
+  return "Volume " + e.volume_id() + ", which had no owner, is released.";
+}
 std::string say(const event::MesosOperationChanged& e) {
   return (model::is_scheduled(e.agent_id()) ? "Kubernetes reports that " : "Mesos reports that ") +
          e.mesos_operation() + " is " +

@@ -7,7 +7,7 @@
 #include <cstdlib>
 
 #include "api/cli/output.h"
-#include "api/cli/yaml_text.h"
+#include "api/config/yaml_text.h"
 #include "tests/api/cli_files.h"
 #include "tests/api/whole_cluster.h"
 
@@ -58,7 +58,7 @@ TEST(YamlText, IsReadBackAsItWasWritten) {
   const auto value =
       boost::json::parse(R"({"a":["1","1.0","true","no","null","~",""," x","a: b","#","2.3.3","\n\u001b"],
       "<<":{},"1":[],"n":[1,-2,0.5,true,null],"deep":[{"x":[{"y":"\u641c"}]}]})");
-  EXPECT_EQ(parse_yaml(to_yaml(value)).value(), value) << to_yaml(value);
+  EXPECT_EQ(config::parse_yaml(config::to_yaml(value)).value(), value) << config::to_yaml(value);
 }
 
 TEST_F(CliDefinition, WhatIsShownMakesNoDifference) {

@@ -11,7 +11,7 @@
 #include "api/cli/clusters/settings_text.h"
 #include "api/cli/data_file.h"
 #include "api/cli/output.h"
-#include "api/cli/yaml_text.h"
+#include "api/config/yaml_text.h"
 #include "tests/api/cli_files.h"
 #include "tests/store/temp_directory.h"
 
@@ -24,7 +24,7 @@ using ::testing::Not;
 namespace json = boost::json;
 
 std::string as_json(const std::string& yaml) {
-  const auto value = parse_yaml(yaml);
+  const auto value = config::parse_yaml(yaml);
   return value ? json::serialize(*value) : value.error().detail;
 }
 
@@ -88,7 +88,7 @@ TEST(DataFile, TakesAnyLineEndAndNamesWhatItCannotTake) {
 
 TEST(SettingsText, TakesSettingsAsElasticsearchWritesThem) {
   const auto value =
-      parse_yaml("cluster.routing: {allocation: {enable: all}}\nindices.cache: 1.10\nhosts: [a, b]\nold: ~\n");
+      config::parse_yaml("cluster.routing: {allocation: {enable: all}}\nindices.cache: 1.10\nhosts: [a, b]\nold: ~\n");
   ASSERT_TRUE(value);
   const auto settings = settings_of(*value);
   ASSERT_TRUE(settings);

@@ -153,6 +153,7 @@ TEST(OldLogs, KeepEveryKindOfEventOfTheFirstFormat) {
                                             "indices_spared",
                                             "lifecycle_changed",
                                             "messages_lost",
+                                            "orphan_released",
                                             "index_drop_intended",
                                             "kept_began",
                                             "kept_ended",
@@ -282,6 +283,8 @@ TEST(OldLogs, KeepTheEventsOfLongWork) {
   const std::set<std::string> kinds = kinds_below("format-1-real-size/");
   for (const char* kind : {"transfers_measured", "node_removal_cancelled"}) EXPECT_TRUE(kinds.contains(kind)) << kind;
 }
+
+TEST(OldLogs, KeepReleasesOnKubernetes) { EXPECT_TRUE(kinds_below("format-1-drains/").contains("orphan_released")); }
 
 TEST(OldLogs, KeepTheTimers) { EXPECT_TRUE(kinds_below("format-1-timers/").contains("timers_changed")); }
 

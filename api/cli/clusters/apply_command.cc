@@ -16,7 +16,7 @@
 #include "api/cli/commands.h"
 #include "api/cli/data_file.h"
 #include "api/cli/preview_text.h"
-#include "api/cli/yaml_text.h"
+#include "api/config/yaml_text.h"
 #include "core/base/json_reading.h"
 #include "core/base/proto_json.h"
 #include "core/definition/definition.h"
@@ -293,7 +293,7 @@ int apply(const Session& session, const ApplyOptions& options) {
 int edit(const Session& session, const std::string& cluster, ApplyOptions& options) {
   const auto before = read_for_change(session, cluster_path(cluster, "/definition?form=file"), options.change);
   if (!before) return print_error(before.error());
-  const auto file = edit_in_editor(cluster + ".yaml", kHelpForEditing + to_yaml(*before));
+  const auto file = edit_in_editor(cluster + ".yaml", kHelpForEditing + config::to_yaml(*before));
   if (!file) return print_error(file.error());
   options.file = file->string();
   ChangeOptions look = options.change;

@@ -146,8 +146,8 @@ bool is_of_the_request(const Error& error) {
          error.code != ErrorCode::kInternal && error.code != ErrorCode::kUnauthenticated;
 }
 
-const Lines& FileMistakes::lines() {
-  if (!lines_) lines_ = lines_of_values(file_.text);
+const config::Lines& FileMistakes::lines() {
+  if (!lines_) lines_ = config::lines_of_values(file_.text);
   return *lines_;
 }
 

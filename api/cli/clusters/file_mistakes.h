@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "api/cli/data_file.h"
-#include "api/cli/yaml_text.h"
+#include "api/config/yaml_text.h"
 #include "core/base/result.h"
 
 namespace esaas::api::cli {
@@ -49,10 +49,10 @@ class FileMistakes {
   std::vector<Mistake> found;
 
  private:
-  const Lines& lines();
+  const config::Lines& lines();
 
   const DataFile& file_;
-  std::optional<Lines> lines_;  // read at the first mistake
+  std::optional<config::Lines> lines_;  // read at the first mistake
 };
 
 }  // namespace esaas::api::cli

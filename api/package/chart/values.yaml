@@ -15,6 +15,9 @@ clusterLoadBalancers:
 # Further keys of [[kubernetes]], such as storage_class.
 platform: {}
 
+# Merged into the Pods, claims, Services and namespaces of tenants: see "House rules" in the manual's kubernetes.md.
+overlay: {}
+
 # Further tables of the configuration, as TOML: at least one engine.
 config: ""
 
@@ -30,9 +33,39 @@ filesSecret: ""
 ha: {}
 kafka: {}
 
+# Of each controller. It gets the reclaim policy Retain.
 volume:
   size: 20Gi
   storageClass: ""
 
+# A second volume with backups of the log and its secrets, for a single controller. A controller whose own volume is empty restores the
+# newest. It is on for new releases, unless config has a table [backup]; set enabled to true or false to decide.
+backup:
+  size: 20Gi
+  storageClass: ""
+  periodSeconds: 3600
+  keep: 7
+
+# When its machine is drained, a single controller runs on until the nodes there have stopped or moved, for at most so long.
+terminationGracePeriodSeconds: 3600
+
+# Of the controllers' Pods, as in other charts. On OpenShift, set the three ids to null.
 resources:
   requests: {cpu: 250m, memory: 512Mi}
+podSecurityContext:
+  runAsUser: 1000
+  runAsGroup: 1000
+  fsGroup: 1000
+imagePullPolicy: ""
+imagePullSecrets: []
+priorityClassName: ""
+nodeSelector: {}
+tolerations: []
+affinity: {}
+podLabels: {}
+podAnnotations: {}
+extraEnv: []
+extraVolumes: []
+extraVolumeMounts: []
+serviceAccount:
+  annotations: {}

@@ -181,6 +181,8 @@ std::optional<event::Event> next_stage(const state::Evacuation& agent, const sta
   if (downtime.stage() == model::AGENT_STAGE_OVERDUE || downtime.reboot_s() == 0 ||
       now < from_us(downtime.until_at_us()))
     return std::nullopt;
+  // Nobody has declared a reboot, and the machine may never have stopped.
+  if (downtime.follows_cordon()) return ended(agent, "The machine has been cordoned for longer than a reboot takes.");
   return stage_changed(agent, model::AGENT_STAGE_OVERDUE, "", downtime.until_at_us());
 }
 

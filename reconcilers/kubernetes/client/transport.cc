@@ -24,7 +24,7 @@ constexpr std::size_t kConnectionsMax = 8;
 constexpr std::size_t kQueuedMax = 8'192;
 constexpr std::uint64_t kBodyBytesMax = std::uint64_t{256} << 20U;
 constexpr std::chrono::seconds kCallTimeout{30};
-/// The server sends a bookmark every minute.
+/// Longer than any watch lasts (watch/reflector.cc).
 constexpr std::chrono::seconds kWatchSilenceMax{150};
 constexpr std::chrono::seconds kAccessLasts{60};
 /// However often the server refuses them, credentials are not read more often.

@@ -4,12 +4,16 @@
 #include <boost/json/array.hpp>
 
 #include "core/base/contains.h"
+#include "core/base/json_reading.h"
+#include "core/base/text.h"
 #include "core/model/constraint_pattern.h"
 #include "core/model/constraint_rules.h"
 #include "core/state/fleet_state.h"
 #include "core/state/node_facts.h"
 #include "core/state/platforms.h"
+#include "reconcilers/kubernetes/manifests/overlay.h"
 #include "reconcilers/kubernetes/manifests/place.h"
+#include "reconcilers/kubernetes/objects/topology.h"
 
 namespace esaas::kubernetes {
 namespace {
@@ -36,6 +40,19 @@ json::object required_of_machines(json::array terms) {
   return {{"requiredDuringSchedulingIgnoredDuringExecution", json::object{{"nodeSelectorTerms", std::move(terms)}}}};
 }
 
+/// No machine has them yet. A pending Pod that asks for them makes an autoscaler start one.
+json::array values_named_by(const model::Constraint& constraint) {
+  static const re2::RE2 kLabelValue("[[:alnum:]]([[:alnum:]_.-]{0,61}[[:alnum:]])?");
+  const model::ConstraintOperator how = constraint.operator_();
+  json::array values;
+  if (how != model::CONSTRAINT_OPERATOR_LIKE && how != model::CONSTRAINT_OPERATOR_CLUSTER) return values;
+  for (const std::string_view value : split(constraint.value(), '|')) {
+    if (!re2::RE2::FullMatch({value.data(), value.size()}, kLabelValue)) return {};
+    values.emplace_back(value);
+  }
+  return values;
+}
+
 /// The judgement of one node's constraints.
 class Constraints {
  public:
@@ -51,7 +68,8 @@ class Constraints {
     std::map<std::string_view, std::uint32_t> residents;
     for (const auto& [key, machine] : machines_.all()) {
       const auto value = machine.labels.find(label);
-      if (value != machine.labels.end() && is_eligible(owner_.options, machine)) residents.try_emplace(value->second);
+      if (value != machine.labels.end() && is_eligible(owner_.options, owner_.cluster.tenant(), machine))
+        residents.try_emplace(value->second);
     }
     for (const Node& other : owner_.cluster.nodes()) {
       const Machine* machine = counts(other) ? machines_.find({}, other.place().hostname()) : nullptr;
@@ -68,6 +86,7 @@ class Constraints {
       subject.here = count;
       if (rule.allows(subject) == needs_label) values.emplace_back(value);
     }
+    if (values.empty() && needs_label && label != kHostnameLabel) values = values_named_by(constraint);
     if (!values.empty()) return requirement(label, needs_label ? "In" : "NotIn", std::move(values));
     if (!needs_label) return json::object();
     return fail(ErrorCode::kUnavailable, "No machine has a label " + label + " that the group's constraints allow.");
@@ -118,47 +137,64 @@ Result<json::array> label_requirements(const Owner& owner, const Node& node, con
   return requirements;
 }
 
+bool has_karpenter(const Store<Machine>& machines) {
+  return std::ranges::any_of(machines.all(),
+                             [](const auto& one) { return one.second.labels.contains("karpenter.sh/nodepool"); });
+}
+
+/// If `other` crashes, a waiting Pod that does not name its machine may take that. A placeholder gives it up again, and
+/// Karpenter starts a new one for a node that can move.
+bool can_go_unnamed(const Node& node, const Node& other) {
+  const bool keeps_its_pod = other.task().state() == model::TASK_STATE_RUNNING && !other.task().kill_intended() &&
+                             !other.has_restart() && !other.has_growth();
+  return keeps_its_pod && (!state::is_reserved(node) || other.place().roams());
+}
+
 /// Anti-affinity sees only Pods, and a node has none while it restarts. Its volume or its zone may allow no other
-/// machine.
-json::array machines_to_avoid(const Owner& owner, const Node& node, const state::Fleet& head) {
+/// machine. But Karpenter starts no machine for a Pod that names any, by field or by label.
+std::set<std::string_view> machines_to_avoid(const Owner& owner, const Node& node, const state::Fleet& head,
+                                             const Store<Machine>& machines) {
+  const bool names_few = has_karpenter(machines);
   std::set<std::string_view> names;
   for (const Node& other : owner.cluster.nodes()) {
     if (!state::is_unscheduled(other) && model::platform_of(other.place()) == owner.options.name &&
-        keep_apart(owner.cluster, node, other))
+        keep_apart(owner.cluster, node, other) && !(names_few && can_go_unnamed(node, other)))
       names.insert(other.place().hostname());
   }
   for (const state::Evacuation& one : head.evacuations()) {
     // The scheduler sees a cordon itself, and its end too.
     if (model::platform_of_agent(one.agent_id()) == owner.options.name &&
-        one.cause() != model::EVACUATION_CAUSE_CORDONED)
+        one.cause() != model::EVACUATION_CAUSE_CORDONED && !one.downtime().follows_cordon())
       names.insert(one.hostname());
   }
-  json::array requirements;
-  for (const std::string_view name : names)
-    requirements.push_back(requirement("metadata.name", "NotIn", json::array{name}));
-  return requirements;
+  std::erase_if(names, [&](std::string_view name) {
+    const Machine* machine = machines.find({}, std::string(name));
+    return names_few && (machine == nullptr || is_being_removed(owner.options, *machine));
+  });
+  return names;
 }
 
 /// As on Mesos, a node may stay where it is even if its constraints would no longer put it there.
 Result<json::object> machine_affinity(const Owner& owner, const Node& node, const state::Fleet& head,
                                       const Store<Machine>& machines) {
-  const std::string& own = node.place().hostname();
-  const json::array avoided = machines_to_avoid(owner, node, head);
-  const bool may_stay =
-      state::is_reserved(node) &&
-      std::ranges::count(avoided, json::value(requirement("metadata.name", "NotIn", json::array{own}))) == 0;
+  const Machine* own = machines.find({}, node.place().hostname());
+  const std::set<std::string_view> avoided = machines_to_avoid(owner, node, head, machines);
+  const bool may_stay = state::is_reserved(node) && own != nullptr && !avoided.contains(own->meta.name);
   const Result<json::array> labels = label_requirements(owner, node, machines);
   if (!labels && !may_stay) return std::unexpected(labels.error());
+  json::array fields;
+  for (const std::string_view name : avoided)
+    fields.push_back(requirement("metadata.name", "NotIn", json::array{name}));
   json::object anywhere;
   if (labels && !labels->empty()) anywhere["matchExpressions"] = *labels;
-  if (labels && !avoided.empty()) anywhere["matchFields"] = avoided;
+  if (labels && !fields.empty()) anywhere["matchFields"] = std::move(fields);
   json::array terms;
   if (!anywhere.empty()) terms.push_back(std::move(anywhere));
-  if (may_stay && (!labels || !terms.empty())) terms.push_back(term_for(own));
+  if (may_stay && (!labels || !meets_all(*labels, own->labels))) terms.push_back(term_for(own->meta.name));
   json::object wishes = terms.empty() ? json::object() : required_of_machines(std::move(terms));
   if (may_stay)
     wishes["preferredDuringSchedulingIgnoredDuringExecution"] =
-        json::array{json::object{{"weight", 100}, {"preference", term_for(own)}}};
+        json::array{json::object{{"weight", 100}, {"preference", term_for(own->meta.name)}}};
   return wishes;
 }
 
@@ -212,10 +248,25 @@ bool keep_apart(const state::Cluster& cluster, const Node& one, const Node& othe
          (first == "engine") == (second == "engine");
 }
 
-bool is_eligible(const Options& options, const Machine& machine) {
-  const auto is_tolerated = [&](const std::string& key) { return contains(options.tolerations, key); };
-  return machine.answers && !machine.is_cordoned && std::ranges::all_of(machine.taints, is_tolerated) &&
-         std::ranges::includes(machine.labels, options.node_selector);
+bool is_being_removed(const Options& options, const Machine& machine) {
+  return std::ranges::find_first_of(machine.taints, options.removal_taints) != machine.taints.end();
+}
+
+bool is_eligible(const Options& options, std::string_view tenant, const Machine& machine) {
+  const json::object pod = overlay_part(options, tenant, "pod");
+  const auto is_tolerated = [&](const std::string& key) {
+    const auto names_it = [&](const json::value& one) {
+      return string_at(one, {"key"}).empty() || string_at(one, {"key"}) == key;
+    };
+    return contains(options.tolerations, key) || std::ranges::any_of(array_at(pod, {"spec", "tolerations"}), names_it);
+  };
+  Labels wanted = options.node_selector;
+  for (const auto& [label, value] : object_at(pod, {"spec", "nodeSelector"})) {
+    wanted.erase(std::string(label));
+    if (!value.is_null()) wanted.emplace(label, text_at(value));
+  }
+  return machine.answers && !is_drained(options, machine) && std::ranges::all_of(machine.taints, is_tolerated) &&
+         std::ranges::includes(machine.labels, wanted);
 }
 
 json::object affinity_to(const std::string& machine) {
@@ -227,6 +278,9 @@ Result<json::object> affinity_of(const Owner& owner, const Node& node, const sta
   json::object spec{{"affinity", json::object()}};
   if (state::is_reserved(node) && !node.place().roams()) {
     spec = affinity_to(node.place().hostname());
+    // It has to run in order to hand its shards over. Karpenter would not wait for a Pod that tolerates its taint.
+    const Machine* own = machines.find({}, node.place().hostname());
+    if (own != nullptr && own->answers && is_being_removed(owner.options, *own)) spec["nodeName"] = own->meta.name;
   } else {
     ESAAS_TRY(json::object wishes, machine_affinity(owner, node, head, machines));
     if (!wishes.empty()) spec["affinity"].as_object()["nodeAffinity"] = std::move(wishes);

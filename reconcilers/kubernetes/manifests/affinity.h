@@ -16,10 +16,16 @@ std::string_view program_of(const state::Cluster& cluster, const state::Node& no
 /// The two may not share a machine.
 bool keep_apart(const state::Cluster& cluster, const state::Node& one, const state::Node& other);
 
-/// By its labels and taints, Pods of ours may run there.
-bool is_eligible(const Options& options, const Machine& machine);
+/// An autoscaler has announced that it removes the machine.
+bool is_being_removed(const Options& options, const Machine& machine);
+inline bool is_drained(const Options& options, const Machine& machine) {
+  return machine.is_cordoned || is_being_removed(options, machine);
+}
 
-/// The members `affinity` and `topologySpreadConstraints` of a Pod's spec. An error is a sentence for a hold: no
+/// By its labels and taints, the tenant's Pods may run there. Taints are compared by their keys alone.
+bool is_eligible(const Options& options, std::string_view tenant, const Machine& machine);
+
+/// The members of a Pod's spec that choose its machine. An error is a sentence for a hold: no
 /// machine suits, or another node is placed first.
 Result<boost::json::object> affinity_of(const Owner& owner, const state::Node& node, const state::Fleet& head,
                                         const Store<Machine>& machines);

@@ -6,6 +6,7 @@
 #include "core/state/kept.h"
 #include "core/state/network_trial.h"
 #include "core/state/node_facts.h"
+#include "reconcilers/kubernetes/manifests/overlay.h"
 #include "reconcilers/kubernetes/objects/service_route.h"
 #include "reconcilers/plan/offers/disks.h"
 
@@ -39,7 +40,7 @@ json::object service_manifest(const Owner& owner, const state::Node& node, const
   // A host name cannot be asked for.
   if (Network::parse(address)) spec[owner.options.has_load_balancers ? "loadBalancerIP" : "clusterIP"] = address;
   manifest["spec"] = std::move(spec);
-  return manifest;
+  return with_overlay(owner, Kind::kService, std::move(manifest));
 }
 
 json::object guard_of_places(const Options& options) {
@@ -63,7 +64,7 @@ json::object cluster_service_manifest(const Owner& owner, const std::string& nam
   const auto& allowed = owner.cluster.spec().access().allowed();
   if (owner.options.has_cluster_load_balancers) make_balancer(guard_of({allowed.begin(), allowed.end()}), spec);
   manifest["spec"] = std::move(spec);
-  return manifest;
+  return with_overlay(owner, Kind::kService, std::move(manifest));
 }
 
 json::object claim_manifest(const Owner& owner, const state::Node& node) {
@@ -75,7 +76,7 @@ json::object claim_manifest(const Owner& owner, const state::Node& node) {
   if (!name.empty()) spec["storageClassName"] = name;
   json::object manifest = manifest_of_place(owner, Kind::kClaim, node);
   manifest["spec"] = std::move(spec);
-  return manifest;
+  return with_overlay(owner, Kind::kClaim, std::move(manifest));
 }
 
 json::object budget_manifest(const Owner& owner, std::size_t pods) {

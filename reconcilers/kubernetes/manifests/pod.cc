@@ -7,6 +7,7 @@
 #include "core/state/node_facts.h"
 #include "reconcilers/companions/haproxy/launch.h"
 #include "reconcilers/kubernetes/manifests/affinity.h"
+#include "reconcilers/kubernetes/manifests/overlay.h"
 #include "reconcilers/kubernetes/manifests/place.h"
 #include "reconcilers/kubernetes/manifests/start_script.h"
 
@@ -56,7 +57,7 @@ json::object pod_manifest(const PodSubject& subject, const std::string& name, co
   const Options& options = subject.owner.options;
   json::object manifest = manifest_of(subject.owner, Kind::kPod, name, subject.node.place().volume_id());
   labels_in(manifest)[kPurposeLabel] = purpose;
-  annotations_in(manifest)[kAffinityAnnotation] = digest_of(subject.affinity);
+  annotations_in(manifest)[kAffinityAnnotation] = digest_of(subject.owner, subject.affinity);
   // kubectl drain and the cluster autoscaler refuse a Pod that has no controller. Any other owner's end would end it.
   manifest["metadata"].as_object()["ownerReferences"] = owned_by(Kind::kNamespace, subject.space);
   json::object spec = subject.affinity;
@@ -112,7 +113,10 @@ std::uint32_t add_proxy_gates(const model::LaunchInputs& inputs, json::object& c
 
 }  // namespace
 
-std::string digest_of(const json::object& affinity) { return model::short_digest(serialize(affinity)); }
+std::string digest_of(const Owner& owner, const json::object& affinity) {
+  const json::object added = overlay_part(owner.options, owner.cluster.tenant(), "pod");
+  return model::short_digest(serialize(affinity) + (added.empty() ? "" : serialize(added)));
+}
 
 json::object placeholder_manifest(const PodSubject& subject) {
   const std::string name = object_name(subject.node.place().volume_id());
@@ -121,7 +125,7 @@ json::object placeholder_manifest(const PodSubject& subject) {
   // No container mounts it, so it is bound and not attached.
   if (has_volume(subject.owner.cluster, subject.node))
     manifest["spec"].as_object()["volumes"] = json::array{claimed("data", name)};
-  return manifest;
+  return with_overlay(subject.owner, Kind::kPod, std::move(manifest));
 }
 
 json::object growth_manifest(const PodSubject& subject, const model::Resources& addition) {
@@ -131,7 +135,7 @@ json::object growth_manifest(const PodSubject& subject, const model::Resources& 
   model::Resources size;
   size.set_cpus_milli(std::max(addition.cpus_milli(), kCpusMilliMin));
   size.set_mem_mib(std::max(addition.mem_mib(), kMemMibMin));
-  return sleeper(subject, growth_name(subject.node.place().volume_id()), size);
+  return with_overlay(subject.owner, Kind::kPod, sleeper(subject, growth_name(subject.node.place().volume_id()), size));
 }
 
 json::object task_manifest(const PodSubject& subject, const model::LaunchSpec& launch,
@@ -169,7 +173,7 @@ json::object task_manifest(const PodSubject& subject, const model::LaunchSpec& l
   spec["volumes"] = std::move(volumes);
   // With 0 the API server would forget the Pod before its process has ended.
   spec["terminationGracePeriodSeconds"] = pause_s + std::max((launch.kill_grace_ms() + 999) / 1000, 1U);
-  return manifest;
+  return with_overlay(subject.owner, Kind::kPod, std::move(manifest));
 }
 
 json::object secret_manifest(const Owner& owner, const state::Node& node, const model::LaunchSpec& launch,

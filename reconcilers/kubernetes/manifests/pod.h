@@ -27,6 +27,7 @@ boost::json::object task_manifest(const PodSubject& subject, const model::Launch
 boost::json::object secret_manifest(const Owner& owner, const state::Node& node, const model::LaunchSpec& launch,
                                     Kind holder_kind, const Meta* holder);
 
-std::string digest_of(const boost::json::object& affinity);
+/// Of what decides where a Pod may run.
+std::string digest_of(const Owner& owner, const boost::json::object& affinity);
 
 }  // namespace esaas::kubernetes

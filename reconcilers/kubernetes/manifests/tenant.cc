@@ -2,6 +2,8 @@
 
 #include <boost/json/array.hpp>
 
+#include "reconcilers/kubernetes/manifests/overlay.h"
+
 namespace esaas::kubernetes {
 namespace {
 
@@ -28,7 +30,7 @@ std::uint64_t snapshot_mib(const Options& options) {
 json::object namespace_manifest(const Owner& owner) {
   json::object manifest = manifest_of(owner, Kind::kNamespace, owner.space());
   labels_in(manifest)["pod-security.kubernetes.io/enforce"] = "restricted";
-  return manifest;
+  return with_overlay(owner, Kind::kNamespace, std::move(manifest));
 }
 
 json::object quota_manifest(const Owner& owner, const model::Quantities& limit) {
@@ -61,7 +63,7 @@ json::object snapshot_claim_manifest(const Owner& owner, const std::string& name
   manifest["spec"] = json::object{{"accessModes", json::array{"ReadWriteMany"}},
                                   {"storageClassName", owner.options.snapshot_storage_class},
                                   {"resources", json::object{{"requests", size}}}};
-  return manifest;
+  return with_overlay(owner, Kind::kClaim, std::move(manifest));
 }
 
 }  // namespace esaas::kubernetes

@@ -25,6 +25,8 @@ inline constexpr char kTaskAnnotation[] = "esaas/task";
 inline constexpr char kPlatformAnnotation[] = "esaas/platform";
 inline constexpr char kServiceAnnotation[] = "esaas/service";    ///< NAME.NAMESPACE of a cluster's: a copy has another
 inline constexpr char kAffinityAnnotation[] = "esaas/affinity";  ///< a digest, since it cannot be changed
+inline constexpr char kClaimAnnotation[] = "esaas/claim";        ///< a digest of its spec, for the same reason
+inline constexpr char kOverlayAnnotation[] = "esaas/overlay";  ///< a digest of the labels and annotations that it added
 inline constexpr char kReclaimPolicyAnnotation[] = "esaas/reclaim-policy";  ///< of a volume, before it was retained
 
 inline constexpr char kHostnameLabel[] = "kubernetes.io/hostname";

@@ -29,18 +29,6 @@ const json::value& condition_of(const json::value& object, std::string_view type
 
 Time time_at(const json::value& from, JsonPath path) { return parse_rfc3339(string_at(from, path)).value_or(Time{}); }
 
-/// Drivers have topology keys of their own. One that is no zone or region is taken to name a machine.
-bool is_tied_to_a_machine(const json::value& volume) {
-  for (const json::value& term : array_at(volume, {"spec", "nodeAffinity", "required", "nodeSelectorTerms"})) {
-    if (!array_at(term, {"matchFields"}).empty()) return true;
-    for (const json::value& expression : array_at(term, {"matchExpressions"})) {
-      const std::string_view key = string_at(expression, {"key"});
-      if (!key.ends_with("zone") && !key.ends_with("region")) return true;
-    }
-  }
-  return json_at(volume, {"spec", "hostPath"}).is_object();
-}
-
 void read_obstacle(const json::value& object, const json::value& state, Pod& pod) {
   const json::value& scheduled = condition_of(object, "PodScheduled");
   pod.is_unschedulable = pod.machine.empty() && string_at(scheduled, {"status"}) == "False";
@@ -97,6 +85,7 @@ Meta meta_of(const json::value& object) {
             .platform = text_at(meta, {"annotations", kPlatformAnnotation}),
             .tenant = text_at(meta, {"labels", kTenantLabel}),
             .place = text_at(meta, {"annotations", kPlaceAnnotation}),
+            .overlay = text_at(meta, {"annotations", kOverlayAnnotation}),
             .is_deleted = !string_at(meta, {"deletionTimestamp"}).empty()};
   for (const json::value& one : array_at(meta, {"finalizers"})) {
     if (read.is_deleted && read.finalizer.empty() && !text_at(one).contains("kubernetes.io/"))
@@ -130,7 +119,8 @@ void read_object(const json::value& object, Volume& into) {
   into.former_policy = text_at(object, {"metadata", "annotations", kReclaimPolicyAnnotation});
   into.storage_class = text_at(spec, {"storageClassName"});
   into.mib = mib_of(text_at(spec, {"capacity", "storage"}));
-  into.is_local = is_tied_to_a_machine(object);
+  into.terms = array_at(spec, {"nodeAffinity", "required", "nodeSelectorTerms"});
+  into.is_host_path = json_at(spec, {"hostPath"}).is_object();
 }
 
 void read_object(const json::value& object, Pod& into) {
@@ -156,6 +146,7 @@ void read_object(const json::value& object, Pod& into) {
 
 void read_object(const json::value& object, Claim& into) {
   into.volume = text_at(object, {"spec", "volumeName"});
+  into.digest = text_at(object, {"metadata", "annotations", kClaimAnnotation});
   into.is_bound = string_at(object, {"status", "phase"}) == "Bound";
   into.requested_mib = mib_of(text_at(object, {"spec", "resources", "requests", "storage"}));
   into.has_its_size = mib_of(text_at(object, {"status", "capacity", "storage"})) >= into.requested_mib ||

@@ -28,6 +28,7 @@ struct Meta {
   std::string platform = {};
   std::string tenant = {};
   std::string place = {};
+  std::string overlay = {};    ///< its digest
   bool is_deleted = false;     ///< and not gone yet
   std::string finalizer = {};  ///< of a deleted one: the first that is not Kubernetes's own
   bool operator==(const Meta&) const = default;
@@ -60,7 +61,8 @@ struct Volume {
   std::string former_policy;
   std::string storage_class;
   std::int64_t mib = 0;
-  bool is_local = false;  ///< to one machine
+  boost::json::array terms;  ///< of its node affinity
+  bool is_host_path = false;
   bool operator==(const Volume&) const = default;
 };
 
@@ -85,6 +87,7 @@ struct Pod {
 struct Claim {
   Meta meta;
   std::string volume;
+  std::string digest;  ///< of the spec that it was made with
   bool is_bound = false;
   std::int64_t requested_mib = 0;
   bool has_its_size = false;  ///< or gets it with its next Pod

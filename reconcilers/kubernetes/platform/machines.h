@@ -1,6 +1,5 @@
 #pragma once
-// Machines: what operators do to them, and what they have free. A cordon is taken for a request to leave, since the
-// eviction that a drain asks for next is always refused (manifests/place.h).
+// What the machines have free.
 
 #include <functional>
 #include <map>
@@ -10,12 +9,6 @@
 #include "reconcilers/plan/offers/stock.h"
 
 namespace esaas::kubernetes {
-
-/// An evacuation for each cordoned machine that has a node of the cluster.
-Events evacuations_to_begin(const Options& options, const Cache& cache, const state::Fleet& head,
-                            const state::Cluster& cluster);
-/// Of machines that are uncordoned, or removed and without a node.
-Events evacuations_to_end(const Options& options, const Cache& cache, const state::FleetState& fleet);
 
 /// By machine: what Pods that are not ours have requested.
 using OthersUse = std::map<std::string, reconcile::Quantities, std::less<>>;

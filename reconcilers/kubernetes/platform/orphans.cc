@@ -165,11 +165,10 @@ class Orphan {
     }
     event::Event& event = add({}, event::ACTOR_KIND_KUBERNETES, events);
     event.set_cause_seq(release.seq());
-    event::MesosOperationChanged& change = *event.mutable_mesos_operation_changed();
-    change.set_mesos_operation(release.unreserve_operation());
-    change.set_state(model::MESOS_OPERATION_STATE_FINISHED);
-    change.set_agent_id(release.agent_id());
-    change.set_node(release.node());
+    event::OrphanReleased& released = *event.mutable_orphan_released();
+    released.set_node(release.node());
+    released.set_volume_id(release.volume_id());
+    released.set_agent_id(release.agent_id());
   }
 
   Round& round_;

@@ -9,6 +9,8 @@
 #include "reconcilers/kubernetes/manifests/place.h"
 #include "reconcilers/kubernetes/manifests/pod.h"
 #include "reconcilers/kubernetes/objects/service_route.h"
+#include "reconcilers/kubernetes/objects/topology.h"
+#include "reconcilers/kubernetes/platform/drains.h"
 #include "reconcilers/kubernetes/platform/volumes.h"
 
 namespace esaas::kubernetes {
@@ -16,27 +18,17 @@ namespace {
 
 using reconcile::LedgerStatus;
 
-bool roams(const Subject& subject) { return subject.site.volume == nullptr || !subject.site.volume->is_local; }
-
-bool has_another_machine(const Round& round, const Subject& subject) {
-  const std::string& zone = subject.node.place().zone();
-  const bool stays_in_zone = has_volume(subject.cluster, subject.node) && !zone.empty();
-  return std::ranges::any_of(round.cache.machines.all(), [&](const auto& entry) {
-    const Machine& machine = entry.second;
-    const auto its_zone = machine.labels.find(kZoneLabel);
-    const auto is_there = [&](const state::Node& other) {
-      return other.place().hostname() == machine.meta.name && keep_apart(subject.cluster, subject.node, other);
-    };
-    return is_eligible(round.options, machine) && std::ranges::none_of(subject.cluster.nodes(), is_there) &&
-           (!stays_in_zone || (its_zone != machine.labels.end() && its_zone->second == zone));
-  });
+bool roams(const Round& round, const Subject& subject, std::string_view machine) {
+  return subject.site.volume == nullptr || can_follow(*subject.site.volume, machine, round.cache.machines);
 }
 
-/// A node that has nowhere to go must not be stopped for a cordon. It is replaced, as one on a local volume is.
+/// A node that has nowhere to go from a cordoned machine is treated as one on a local volume. An autoscaler that
+/// removes a machine starts another one for its Pod.
 bool roams_from(const Round& round, const Subject& subject, const Machine& machine) {
-  if (!state::is_reserved(subject.node)) return roams(subject);
+  if (!state::is_reserved(subject.node)) return roams(round, subject, machine.meta.name);
   if (has_volume(subject.cluster, subject.node) && subject.site.volume == nullptr) return subject.node.place().roams();
-  return roams(subject) && (!machine.is_cordoned || has_another_machine(round, subject));
+  return roams(round, subject, machine.meta.name) &&
+         (!machine.is_cordoned || is_being_removed(round.options, machine) || has_another_machine(round, subject));
 }
 
 void add_scheduled(const Round& round, const Subject& subject, const Machine& machine, Events& events) {
@@ -45,6 +37,21 @@ void add_scheduled(const Round& round, const Subject& subject, const Machine& ma
   payload.set_hostname(machine.meta.name);
   if (const auto zone = machine.labels.find(kZoneLabel); zone != machine.labels.end()) payload.set_zone(zone->second);
   payload.set_roams(roams_from(round, subject, machine));
+}
+
+/// It was to stay on a machine that has since gone silent, or was removed. Its volume does not depend on that machine.
+void add_freed(const Round& round, const Subject& subject, Events& events) {
+  const model::Place& place = subject.node.place();
+  const Machine* machine = machine_of(round.cache, subject.node);
+  const bool lacks_volume = has_volume(subject.cluster, subject.node) && subject.site.volume == nullptr;
+  if (place.roams() || lacks_volume || (machine != nullptr && machine->answers) ||
+      !roams(round, subject, place.hostname()))
+    return;
+  event::PlaceScheduled& payload = subject.name_in(events.emplace_back().mutable_place_scheduled());
+  payload.set_agent_id(place.agent_id());
+  payload.set_hostname(place.hostname());
+  payload.set_zone(place.zone());
+  payload.set_roams(true);
 }
 
 void add_address(const Subject& subject, Events& events) {
@@ -82,7 +89,7 @@ bool has_useless_volume(Round& round, const Subject& subject) {
   constexpr Duration kPatience = std::chrono::minutes{1};
   const Pod* pod = subject.site.pod;
   const bool is_empty = !subject.node.create_operation().empty();
-  return is_empty && !roams(subject) && pod != nullptr && pod->is_unschedulable &&
+  return is_empty && !roams(round, subject, {}) && pod != nullptr && pod->is_unschedulable &&
          round.waited_for(pod->meta.uid + " machine") >= kPatience;
 }
 
@@ -101,7 +108,8 @@ void add_confirmation(Round& round, const Subject& subject, Events& events) {
            keep_apart(subject.cluster, subject.node, other);
   };
   if (std::ranges::any_of(subject.cluster.nodes(), is_there)) {
-    if (roams(subject)) return static_cast<void>(round.writes.remove(round.cluster, Kind::kPod, site.pod->meta));
+    if (roams(round, subject, machine->meta.name))
+      return static_cast<void>(round.writes.remove(round.cluster, Kind::kPod, site.pod->meta));
     return add_failure(subject, "Its volume is on " + machine->meta.name + ", which has a node of the cluster.",
                        events);
   }
@@ -119,7 +127,8 @@ std::string tend_service(Round& round, const Subject& subject) {
         is_guarded ? repair_of_guard(service->guard, guard_of_places(round.options)) : service->repair;
     if (!repair.empty())
       return obstacle_in(round.writes.patch(round.cluster, Kind::kService, service->meta, {{"spec", repair}}));
-    return service->address.empty() ? "Its Service has no address from a load balancer yet." : "";
+    if (service->address.empty()) return "Its Service has no address from a load balancer yet.";
+    return round.apply_overlay(subject.cluster, Kind::kService, service->meta);
   }
   const Owner owner = round.owner_of(subject.cluster);
   const Reply& last = round.writes.last_answer(Kind::kService, owner.space(), object_name(subject.place()));
@@ -145,7 +154,7 @@ std::string tend_placeholder(Round& round, const Subject& subject, const Ground&
     return obstacle_in(round.writes.create(round.cluster, Kind::kPod,
                                            placeholder_manifest({owner, subject.node, ground.space->meta, *affinity})));
   }
-  const bool is_outdated = pod->is_unschedulable && (!affinity || digest_of(*affinity) != pod->affinity);
+  const bool is_outdated = pod->is_unschedulable && (!affinity || digest_of(owner, *affinity) != pod->affinity);
   const bool is_astray = !pod->machine.empty() && machine_of_pod(round, subject) == nullptr;
   const std::string stuck = is_outdated || is_astray || !pod->task.empty() ? round.remove(Kind::kPod, pod->meta) : "";
   return pod->is_unschedulable && stuck.empty() ? pod->obstacle : stuck;
@@ -165,6 +174,7 @@ void add_place_news(Round& round, const Subject& subject, Events& events) {
     if (machine != nullptr &&
         (machine->meta.name != place.hostname() || roams_from(round, subject, *machine) != place.roams()))
       add_scheduled(round, subject, *machine, events);
+    if (machine == nullptr) add_freed(round, subject, events);
     add_address(subject, events);
     add_volume_status(subject, events);
   } else if (state::is_transient(subject.node)) {
@@ -185,6 +195,8 @@ std::string tend_place(Round& round, const Subject& subject, const Ground& groun
     const bool is_new = is_intended && !subject.node.create_operation().empty();
     obstacles.push_back(
         tend_claim(round, subject.site, claim_manifest(round.owner_of(subject.cluster), subject.node), is_new));
+  } else if (subject.site.claim != nullptr && !subject.node.has_growth()) {
+    obstacles.push_back(round.apply_overlay(subject.cluster, Kind::kClaim, subject.site.claim->meta));
   }
   if (is_intended) obstacles.push_back(tend_placeholder(round, subject, ground));
   const auto found = std::ranges::find_if_not(obstacles, &std::string::empty);
@@ -216,7 +228,7 @@ reconcile::LedgerLine ledger_line_of(Round& round, const Subject& subject) {
   }
   if (is_stranded(round.cache, subject.cluster, subject.node, site)) {
     // A kubelet that restarts may register its Node again.
-    if (machine_of(round.cache, subject.node) == nullptr &&
+    if (machine_of(round.cache, subject.node) == nullptr && is_part_of(*site.volume, place.hostname()) &&
         round.waited_for(place.hostname()) >= round.context.options.settings.removed_agent_patience)
       return say(LedgerStatus::kMissing,
                  "Its volume is on " + place.hostname() + ", which was removed from Kubernetes.");
@@ -226,6 +238,10 @@ reconcile::LedgerLine ledger_line_of(Round& round, const Subject& subject) {
                               ", which is away. If the machine never comes back, give it up: esaas agent lost " +
                               place.agent_id();
     return say(LedgerStatus::kAgentAway, "The kubelet of " + place.hostname() + " does not report.");
+  }
+  if (place.roams()) {
+    line.remedy = "Its volume can follow it. Once the machine is off, fence it: kubectl taint node " +
+                  place.hostname() + " node.kubernetes.io/out-of-service=nodeshutdown:NoExecute";
   }
   if (site.volume->meta.is_deleted)
     return say(LedgerStatus::kDiffers, "Volume " + site.volume->meta.name + " is deleted as soon as its claim is.");

@@ -10,11 +10,13 @@
 #include "core/state/node_facts.h"
 #include "core/state/platforms.h"
 #include "reconcilers/kubernetes/platform/cluster_services.h"
+#include "reconcilers/kubernetes/platform/drains.h"
 #include "reconcilers/kubernetes/platform/growth.h"
 #include "reconcilers/kubernetes/platform/offers.h"
 #include "reconcilers/kubernetes/platform/orphans.h"
 #include "reconcilers/kubernetes/platform/places.h"
 #include "reconcilers/kubernetes/platform/tasks.h"
+#include "reconcilers/kubernetes/platform/volumes.h"
 
 namespace esaas::kubernetes {
 namespace {
@@ -97,6 +99,14 @@ void PodPlatform::wake(const Meta& meta) {
   }
 }
 
+void PodPlatform::wake_for_write(const std::string& cluster) {
+  if (cluster.empty()) {
+    ledger_due_ = started_at_;
+  } else {
+    woken_.insert(cluster);
+  }
+}
+
 std::string PodPlatform::problem() const {
   const auto broken = std::ranges::find_if(reflectors_, [](const Reflector& one) { return !one.problem().empty(); });
   return broken == reflectors_.end() ? "" : broken->problem();
@@ -145,6 +155,7 @@ void PodPlatform::before_plans(Time now) {
   if (!ledger_due_ || now < *ledger_due_) return;
   ledger_due_.reset();
   append_evacuations(evacuations_to_end(options_, cache_, context_.journal.state()), now);
+  retain_controller_volumes(options_, cache_, writes_);
   remarks_.settle(now);
   ledger_ = ledger_at(now);
   ledger_.lines = {};
@@ -236,8 +247,7 @@ bool PodPlatform::tend_nodes(Round& round, const state::Cluster& cluster) {
     round.lines.push_back(ledger_line_of(round, subject));
     if (!obstacle.empty()) round.lines.back().obstacle = std::move(obstacle);
   }
-  if (events.empty())
-    append_evacuations(evacuations_to_begin(options_, cache_, round.fleet().head, cluster), round.now);
+  if (events.empty()) append_evacuations(evacuations_to_begin(round, subjects), round.now);
   const bool has_news = !events.empty();
   append_news(round.cluster, std::move(events), round.now);
   return has_news;

@@ -59,6 +59,8 @@ class PodPlatform final : public loop::Platform {
   template <typename Object>
   void follow(Kind kind, Store<Object>& store, bool is_only_ours);
   void wake(const Meta& meta);
+  /// `cluster` empty: the write is of no cluster.
+  void wake_for_write(const std::string& cluster);
   void note_connection(Time now);
   void run_rounds(Time now);
   /// True when it has appended something, which the next one builds on.
@@ -79,7 +81,7 @@ class PodPlatform final : public loop::Platform {
   std::set<std::string> woken_;
   std::string last_looked_at_;
   loop::Alarms alarms_;
-  Writes writes_{context_, link_, [this](const std::string& cluster) { woken_.insert(cluster); }};
+  Writes writes_{context_, link_, [this](const std::string& cluster) { wake_for_write(cluster); }};
   Remarks remarks_{link_, [this](const std::string& cluster) { woken_.insert(cluster); }};
   Launches launches_;
   std::map<std::string, Books, std::less<>> books_;

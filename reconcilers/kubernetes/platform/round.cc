@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include "core/state/node_facts.h"
+#include "reconcilers/kubernetes/manifests/overlay.h"
 #include "reconcilers/kubernetes/manifests/place.h"
 
 namespace esaas::kubernetes {
@@ -26,6 +27,11 @@ std::string Round::remove(Kind kind, const Meta& present) {
   if (present.finalizer.empty()) return obstacle_in(writes.remove(cluster, kind, present));
   return fmt::format("{} {}/{} is deleted, and waits for the finalizer {}.", names_of(kind).kind, present.space,
                      present.name, present.finalizer);
+}
+
+std::string Round::apply_overlay(const state::Cluster& of, Kind kind, const Meta& present) {
+  boost::json::object patch = overlay_patch(owner_of(of), kind, present.overlay);
+  return patch.empty() || present.is_deleted ? "" : obstacle_in(writes.patch(cluster, kind, present, std::move(patch)));
 }
 
 std::string snapshot_claim_name(const Volume* volume) {

@@ -45,6 +45,9 @@ struct Round {
   /// Returns what keeps the object from going, if anything does.
   std::string remove(Kind kind, const Meta& present);
 
+  /// Gives an existing object the overlay's labels and annotations. Returns the obstacle.
+  std::string apply_overlay(const state::Cluster& of, Kind kind, const Meta& present);
+
   Duration waited_for(const std::string& what) {
     const auto earlier = earlier_waits.find(what);
     return now - waits.try_emplace(what, earlier == earlier_waits.end() ? now : earlier->second).first->second;

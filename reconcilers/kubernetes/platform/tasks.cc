@@ -45,8 +45,9 @@ struct Status {
 /// Which machines a Pod may use cannot be changed, so one that waits by older terms is made anew.
 bool is_outdated(const Round& round, const Subject& subject, const state::Node& node, const Pod& pod) {
   if (!pod.is_unschedulable) return false;
-  const auto affinity = affinity_of(round.owner_of(subject.cluster), node, round.fleet().head, round.cache.machines);
-  return !affinity || digest_of(*affinity) != pod.affinity;
+  const Owner owner = round.owner_of(subject.cluster);
+  const auto affinity = affinity_of(owner, node, round.fleet().head, round.cache.machines);
+  return !affinity || digest_of(owner, *affinity) != pod.affinity;
 }
 
 /// The kubelet mounts no deleted claim, and that claim does not go while the Pod has it.
@@ -180,7 +181,7 @@ bool has_outdated_rival(const Round& round, const Subject& subject) {
 /// would never end if it found the node's next Pod under that name, so the name stays free for so long.
 bool waits_for_drain_to_notice(Round& round, const Subject& subject) {
   const Machine* left = round.cache.machines.find({}, subject.node.place().hostname());
-  return left != nullptr && left->is_cordoned && subject.node.place().roams() &&
+  return left != nullptr && is_drained(round.options, *left) && subject.node.place().roams() &&
          round.waited_for(subject.place() + " drained") < std::chrono::seconds{10};
 }
 

@@ -4,6 +4,7 @@
 
 #include "core/base/json_reading.h"
 #include "core/state/node_facts.h"
+#include "reconcilers/kubernetes/manifests/overlay.h"
 #include "reconcilers/kubernetes/manifests/place.h"
 #include "reconcilers/kubernetes/manifests/tenant.h"
 #include "reconcilers/kubernetes/platform/volumes.h"
@@ -46,6 +47,8 @@ void tend_snapshot_folder(Round& round, const Owner& owner, Ground& ground) {
                                   kSnapshotClaim + ("-" + model::short_digest(folder.claim->meta.uid)));
   } else if (!has_safe_claim(folder)) {
     obstacle = tend_claim(round, folder, snapshot_claim_manifest(owner, ground.snapshot_claim), true);
+  } else {
+    obstacle = round.apply_overlay(owner.cluster, Kind::kClaim, folder.claim->meta);
   }
   // One whose volume went to another name first would wait for ever, and so would the Pods that were given it.
   for (const Claim* claim : round.cache.claims.of(snapshot_place(owner))) {
@@ -69,6 +72,11 @@ Ground tend_ground(Round& round, const state::Cluster& cluster) {
   if (space->meta.is_deleted)
     return {.obstacle = "Namespace " + name + " is being deleted. It is created again afterwards, with its volumes."};
   Ground ground{.space = space, .is_ready = true};
+  // Labels of a namespace decide what webhooks do to new Pods.
+  if (!overlay_patch(owner, Kind::kNamespace, space->meta.overlay).empty()) {
+    ground.obstacle = round.apply_overlay(cluster, Kind::kNamespace, space->meta);
+    ground.is_ready = !ground.obstacle.empty();
+  }
   const state::Tenant* tenant = round.fleet().find_tenant(cluster.tenant());
   const model::Quantities limit = tenant == nullptr ? model::Quantities() : tenant->quota().limit();
   declare(round, Kind::kQuota, round.cache.quotas, quota_manifest(owner, limit), ground);

@@ -1,5 +1,8 @@
 #include "reconcilers/kubernetes/platform/volumes.h"
 
+#include <boost/json/serialize.hpp>
+
+#include "core/base/contains.h"
 #include "core/base/json_reading.h"
 
 namespace esaas::kubernetes {
@@ -45,7 +48,22 @@ std::string retain_volume(Round& round, const Site& site) {
   return obstacle_in(round.writes.patch(round.cluster, Kind::kVolume, volume->meta, marks(of, former, kRetain)));
 }
 
+void retain_controller_volumes(const Options& options, const Cache& cache, Writes& writes) {
+  if (options.controller_claims.empty()) return;
+  for (const auto& [key, volume] : cache.volumes.all()) {
+    if (volume.policy == kRetain || volume.claim_space != options.controller_namespace ||
+        !contains(options.controller_claims, volume.claim_name))
+      continue;
+    writes.patch({}, Kind::kVolume, volume.meta, {{"spec", json::object{{"persistentVolumeReclaimPolicy", kRetain}}}});
+  }
+}
+
 std::string tend_claim(Round& round, const Site& site, json::object manifest, bool may_be_empty) {
+  // The spec of a claim cannot be changed, so one that waits with a class that was since corrected is made anew.
+  const std::string digest = model::short_digest(serialize(manifest.at("spec")));
+  annotations_in(manifest)[kClaimAnnotation] = digest;
+  const bool is_unserved = site.volume == nullptr && site.claim != nullptr && site.claim->volume.empty();
+  if (may_be_empty && is_unserved && site.claim->digest != digest) return round.remove(Kind::kClaim, site.claim->meta);
   if (site.volume != nullptr ? site.volume->policy != kRetain : may_be_empty && site.claim != nullptr)
     return retain_volume(round, site);
   if (site.volume == nullptr)

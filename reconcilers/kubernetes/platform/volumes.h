@@ -16,6 +16,9 @@ std::string tend_claim(Round& round, const Site& site, boost::json::object manif
 /// Of a claim that is bound.
 std::string retain_volume(Round& round, const Site& site);
 
+/// So that the log outlives the deletion of its claim or namespace.
+void retain_controller_volumes(const Options& options, const Cache& cache, Writes& writes);
+
 /// Deletes all objects of a place, and its data with them. Returns the obstacle.
 std::string destroy_site(Round& round, const Site& site);
 

@@ -40,8 +40,9 @@ void Reflector::settle(Time now) {
   began_at_ = now;
   rest_.clear();
   error_.reset();
-  // Of different lengths, so that the watches are not all renewed together.
-  const std::string seconds = std::to_string(300 + seed_ * 37 % 300);
+  // Of different lengths, so that the watches are not all renewed together. The API promises no bookmarks, so a quiet
+  // watch has to end before the client takes its silence for a broken connection.
+  const std::string seconds = std::to_string(90 + seed_ * 37 % 45);
   link_.watch(
       target_ + "watch=true&allowWatchBookmarks=true&timeoutSeconds=" + seconds +
           "&resourceVersion=" + percent_encode(revision_),

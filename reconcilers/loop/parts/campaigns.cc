@@ -52,6 +52,10 @@ void Campaigns::settle(Time now) {
       due_.set(id, now + kAgentsLookEvery);
     }
   }
+  // A platform can begin one too.
+  if (!agents_due_ &&
+      std::ranges::any_of(context_.journal.state().head.evacuations(), &state::Evacuation::has_downtime))
+    agents_due_ = now;
   if (!agents_due_ || now < *agents_due_) return;
   agents_due_ = now + kAgentsLookEvery + kAgentsRestForEachCluster * std::ssize(context_.journal.state().clusters);
   if (context_.conditions.stopped_reason.empty()) advance_agents(now);

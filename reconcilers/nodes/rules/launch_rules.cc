@@ -174,6 +174,8 @@ std::optional<Refusal> agent_stays_up(const View& view, const LaunchSubject& sub
   if (place == nullptr || place->roams() || fleet == nullptr) return std::nullopt;
   const state::Evacuation* agent = state::find_downtime(fleet->head, place->agent_id());
   if (agent == nullptr || agent->downtime().stage() < model::AGENT_STAGE_STOPPING) return std::nullopt;
+  if (agent->downtime().follows_cordon())
+    return Refusal{"Machine " + place->hostname() + " is drained. The node starts again when it is uncordoned.", {}};
   return Refusal{
       "Agent " + place->hostname() + " is down for maintenance. If it is back: esaas agent return " + place->agent_id(),
       {}};

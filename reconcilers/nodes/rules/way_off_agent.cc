@@ -6,21 +6,29 @@
 #include "reconcilers/nodes/rules/node_rules.h"
 #include "reconcilers/plan/facts/downtime.h"
 #include "reconcilers/plan/facts/last_copies.h"
-#include "reconcilers/plan/facts/master_count.h"
 
 namespace esaas::reconcile {
 
 bool cannot_be_missed(const View& view, const state::Node& node) {
   if (!is_joined(node) || !view.is_known_and_not_red()) return false;
-  if (view.is_master_eligible(node) && count_masters(view).planned <= 2) return true;
+  // A replacement that waits for a machine has no vote.
+  const auto votes = [&](const state::Node& one) {
+    return view.is_master_eligible(one) && !one.removing() && one.attempt() > 0;
+  };
+  if (view.is_master_eligible(node) && std::ranges::count_if(view.cluster().nodes(), votes) <= 2) return true;
   return last_copies_on(view, node).any && !refuse_unassigned_shards(view);
 }
 
 bool is_moving(const View& view, const state::Node& node) {
   if (node.removing()) return true;
-  if (state::successor_of(view.cluster(), node) == nullptr) return false;
-  // A proxy that can keep its address only has a stand-in.
+  const state::Node* successor = state::successor_of(view.cluster(), node);
+  if (successor == nullptr) return false;
   const model::AgentDowntime& downtime = downtime_of(view, node);
+  // A reboot need not wait for a replacement that finds no machine.
+  const bool lacks_machine = successor->attempt() == 0 && (!has_place(*successor) || is_unscheduled(*successor));
+  if (downtime.reboot_s() != 0 && lacks_machine && view.is_known_and_not_red() && !cannot_be_missed(view, node))
+    return false;
+  // A proxy that can keep its address only has a stand-in.
   const bool keeps_address =
       downtime.reboot_s() != 0 || (node.place().roams() && downtime.stage() == model::AGENT_STAGE_UNSPECIFIED);
   return !view.is_proxy(node) || !keeps_address;

@@ -5,6 +5,7 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <stdarg.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
 #include <sys/resource.h>
@@ -22,7 +23,9 @@ int open64(const char* path, int flags, ...) {
   va_start(rest, flags);
   const mode_t mode = va_arg(rest, mode_t);
   va_end(rest);
-  if (strcmp(path, "/proc/sys/vm/max_map_count") != 0) return openat(AT_FDCWD, path, flags, mode);
+  // Engines from 6.7 on start with the true value, in a Pod.
+  if (strcmp(path, "/proc/sys/vm/max_map_count") != 0 || getenv("LAB_TRUE_MAP_COUNT") != NULL)
+    return openat(AT_FDCWD, path, flags, mode);
   static const char count[] = "1048576\n";
   const int file = memfd_create("max_map_count", MFD_CLOEXEC);
   return pwrite(file, count, strlen(count), 0) < 0 ? -1 : file;

@@ -120,6 +120,8 @@ class KubernetesLab:
         self._start_daemon("kube-controller-manager", *common, f"--service-account-private-key-file={self._signer}",
                            f"--root-ca-file={self.authority}", f"--flex-volume-plugin-dir={self.root}/plugins-of-old",
                            "--node-monitor-grace-period=20s", "--pvclaimbinder-sync-period=2s")
+        (self.root / "Corefile").write_text(f".:53 {{\nbind {ADDRESS}\nkubernetes cluster.local {{\nkubeconfig {self.kubeconfig} lab\n}}\n}}\n")
+        self._start_daemon("coredns", f"-conf={self.root}/Corefile")
         self._provisioner.start()
         wait_until(lambda: len(self.ready_machines()) == len(self.machines), f"the machines are ready; see {self.root}", 180)
         self._start_daemon(*proxy_command(self.kubeconfig, "n1"))  # it serves here, and only needs a node's name
@@ -168,8 +170,8 @@ class KubernetesLab:
         return self.run("kubectl", *words, **options)
 
     def install_chart(self, values, release="esaas"):
-        self.run("helm", "upgrade", "--install", release, TOP / "api/package/chart", "--namespace=search", "--create-namespace",
-                 "--values=-", input=json.dumps({"image": IMAGE, **values}))
+        return self.run("helm", "upgrade", "--install", release, TOP / "api/package/chart", "--namespace=search", "--create-namespace",
+                        "--values=-", input=json.dumps({"image": IMAGE, **values}))
 
     def close(self):
         self._provisioner.stop()

@@ -70,7 +70,8 @@ base_runtime_spec = "{lab.root}/base-spec.json"
             "tlsCertFile": identity, "tlsPrivateKeyFile": identity, "authentication": {"x509": {"clientCAFile": lab.authority}},
             "containerRuntimeEndpoint": "unix:///run/containerd/containerd.sock", "failCgroupV1": False, "failSwapOn": False,
             "protectKernelDefaults": True, "oomScoreAdj": 0, "maxOpenFiles": resource.getrlimit(resource.RLIMIT_NOFILE)[1],
-            "makeIPTablesUtilChains": False, "resolvConf": "", "volumePluginDir": "/var/lib/kubelet/plugins-of-old",
+            "makeIPTablesUtilChains": False, "resolvConf": "", "clusterDNS": [f"{NETWORK}.0.1"], "clusterDomain": "cluster.local",
+            "volumePluginDir": "/var/lib/kubelet/plugins-of-old",
             "imageGCHighThresholdPercent": 100, "evictionHard": {"memory.available": "1Mi"}, "nodeLeaseDurationSeconds": 12},
             default=str))
         (self.home / "commands.json").write_text(json.dumps([

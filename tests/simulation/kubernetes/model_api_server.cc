@@ -125,7 +125,8 @@ Reply ModelApiServer::update(const std::string& path, const kubernetes::Call& ca
   const json::value& present = get(path);
   if (json_at(body, {"metadata", "resourceVersion"}) != json_at(present, {"metadata", "resourceVersion"}))
     return refusal(409, "Conflict");
-  if (objects_.at(path).kind == Kind::kClaim && string_at(present, {"spec", "storageClassName"}) != "network")
+  if (objects_.at(path).kind == Kind::kClaim && !json_at(body, {"spec"}).is_null() &&
+      string_at(present, {"spec", "storageClassName"}) != "network")
     return refusal(403, "the storage class does not support resize");
   if (call.method == "PUT") objects_.at(path).object.as_object().erase("spec");
   patch(path, body);

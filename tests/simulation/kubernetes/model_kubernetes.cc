@@ -80,6 +80,28 @@ void ModelKubernetes::kill_processes_on(const std::string& machine_path) {
   runner_.crash_agent(text_at(api.get(machine_path), {"metadata", "name"}));
 }
 
+void ModelKubernetes::cordon(const std::string& machine_path, bool is_so) {
+  api.patch(machine_path, in("spec", {{"unschedulable", is_so}}));
+}
+
+void ModelKubernetes::mark_for_removal(const std::string& machine_path, bool is_so) {
+  json::array taints;
+  if (is_so) taints.push_back(json::object{{"key", "karpenter.sh/disrupted"}, {"effect", "NoSchedule"}});
+  api.patch(machine_path, in("spec", {{"taints", std::move(taints)}}));
+}
+
+bool ModelKubernetes::has_pod_on(const std::string& machine) const {
+  return std::ranges::any_of(api.all(Kind::kPod), [&](const std::string& pod) {
+    return string_at(api.get(pod), {"spec", "nodeName"}) == machine && !has_ended(api.get(pod));
+  });
+}
+
+void ModelKubernetes::fence(const std::string& machine) {
+  for (const std::string& pod : api.all(Kind::kPod)) {
+    if (string_at(api.get(pod), {"spec", "nodeName"}) == machine) api.erase(pod);
+  }
+}
+
 void ModelKubernetes::act_soon() {
   if (std::exchange(is_due_, true)) return;
   clock_.after(prng.between(milliseconds{5}, milliseconds{is_rough ? 1500 : 200}), [this] {

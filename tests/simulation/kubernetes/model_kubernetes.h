@@ -30,6 +30,13 @@ class ModelKubernetes {
   /// Its processes go on while it does not report.
   void set_reporting(const std::string& machine_path, bool reports);
   void kill_processes_on(const std::string& machine_path);
+  void cordon(const std::string& machine_path, bool is_so);
+  /// As an autoscaler does before it drains the machine.
+  void mark_for_removal(const std::string& machine_path, bool is_so);
+  /// One that has not ended.
+  [[nodiscard]] bool has_pod_on(const std::string& machine) const;
+  /// As the taint node.kubernetes.io/out-of-service does: its Pods are deleted without their kubelet.
+  void fence(const std::string& machine);
 
  private:
   struct Container {

@@ -71,6 +71,8 @@ bool fits(const ModelApiServer& api, const json::value& pod, const json::value& 
   if (!is_ready(machine) || !allows(json_at(pod, {"spec", "affinity", "nodeAffinity", kRequired}), machine))
     return false;
   if (is_true(machine, {"spec", "unschedulable"}) && !tolerates(pod, "node.kubernetes.io/unschedulable")) return false;
+  const auto is_tolerated = [&](const json::value& taint) { return tolerates(pod, string_at(taint, {"key"})); };
+  if (!std::ranges::all_of(array_at(machine, {"spec", "taints"}), is_tolerated)) return false;
   for (const std::string& path : claims_of(pod)) {
     const json::value& claim = api.get(path);
     if (claim.is_null() || is_deleted(claim)) return false;

@@ -23,8 +23,6 @@ using std::chrono::seconds;
 
 constexpr char kName[] = "kube";
 
-json::object cordoned(bool is_so) { return {{"spec", json::object{{"unschedulable", is_so}}}}; }
-
 }  // namespace
 
 OnKubernetes::OnKubernetes(const Installation& installation, test::Prng prng)
@@ -37,6 +35,7 @@ OnKubernetes::OnKubernetes(const Installation& installation, test::Prng prng)
                                .image = "base",
                                .storage_class = prng_.chance(1, 2) ? "network" : "local",
                                .snapshot_storage_class = "network"};
+  around.kubernetes_options.drain_s = 100;  // some cordons last longer
   around.platforms.scheduled = {{kName, true, {std::string(model::kMesos)}}};
   if (prng_.chance(3, 4)) around.platforms.default_name = kName;
   model_.check_kill = [this](const std::string& task_id) { check_kill(task_id); };
@@ -53,7 +52,10 @@ void OnKubernetes::begin() {
 
 void OnKubernetes::end() {
   model_.is_rough = false;
-  for (const std::string& machine : model_.api.all(Kind::kMachine)) model_.api.patch(machine, cordoned(false));
+  for (const std::string& machine : model_.api.all(Kind::kMachine)) {
+    model_.cordon(machine, false);
+    model_.mark_for_removal(machine, false);
+  }
 }
 
 void OnKubernetes::keep_house() {
@@ -132,16 +134,20 @@ void OnKubernetes::lose_machine(bool its_processes_too) {
 
 void OnKubernetes::cordon() {
   const std::string machine = prng_.pick(model_.api.all(Kind::kMachine));
-  happen("cordoned " + machine);
-  model_.api.patch(machine, cordoned(true));
-  clock_.after(prng_.between(seconds{5}, seconds{150}),
-               [this, machine] { model_.api.patch(machine, cordoned(false)); });
+  const bool is_autoscaler = prng_.chance(1, 4);
+  const auto mark = is_autoscaler ? &ModelKubernetes::mark_for_removal : &ModelKubernetes::cordon;
+  happen((is_autoscaler ? "tainted " : "cordoned ") + machine);
+  (model_.*mark)(machine, true);
+  clock_.after(prng_.between(seconds{5}, seconds{150}), [this, machine, mark] { (model_.*mark)(machine, false); });
 }
 
 void OnKubernetes::check(const event::Event& event) {
   constexpr std::uint64_t kNodesMax = 500;
   if (event.has_node_added() && ++counts_["nodes_added"] == kNodesMax)
     journal_.violate("nodes are added again and again");
+  if (event.evacuation_began().downtime().follows_cordon()) ++counts_["stopped_for_cordon"];
+  if (event.has_mesos_operation_changed() && model::is_scheduled(event.mesos_operation_changed().agent_id()))
+    journal_.violate("an event of Mesos is logged for Kubernetes");
   if (event.operation_finished().detail().starts_with("Connections open")) ++counts_["networks_tried"];
   const bool is_probe = event.has_rehearsal_intended() && event.rehearsal_intended().group().empty();
   if (is_probe && ++probes_[event.operation_id()] > 2) journal_.violate("probes are started again and again");

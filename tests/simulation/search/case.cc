@@ -20,7 +20,8 @@ bool is_possible(const Scenario& scenario) {
     case Change::kScaleOut: return scenario.data_nodes + (scenario.has_own_master ? 1 : 0) < 3;
     case Change::kScaleIn:
     case Change::kOutage: return scenario.data_nodes > 1;
-    case Change::kDrain: return scenario.data_nodes > 1 && !scenario.is_on_kubernetes;
+    case Change::kDrain:
+      return scenario.is_on_kubernetes ? scenario.data_nodes == 3 && !scenario.has_own_master : scenario.data_nodes > 1;
     case Change::kRecover: return scenario.data_nodes == 3 && !scenario.is_on_kubernetes && scenario.version == "2.3.3";
     default: return true;
   }

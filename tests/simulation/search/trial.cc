@@ -209,7 +209,8 @@ class Trial {
 
   void change() {
     if (is_by_definition(case_.scenario.change)) change_definition();
-    if (case_.scenario.change == Change::kDrain) drain_two_agents();
+    if (case_.scenario.change == Change::kDrain)
+      case_.scenario.is_on_kubernetes ? patch_two_machines() : drain_two_agents();
     if (case_.scenario.change == Change::kOutage) crash_all_nodes();
     if (case_.scenario.change == Change::kEvacuate) {
       evacuated_ = cluster().nodes(0).place().agent_id();
@@ -246,6 +247,29 @@ class Trial {
         simulation_.pass(step == &MesosSide::drain_agent ? 1s : 20s);
       }
     }
+  }
+
+  /// As `kubectl drain` and `kubectl uncordon` do, while no machine is spare. Without faults the nodes stay where they
+  /// are.
+  void patch_two_machines() {
+    ModelKubernetes& kubernetes = *simulation_.around().kubernetes;
+    const auto places = cluster().nodes();
+    std::vector<std::string> spare = kubernetes.api.all(Kind::kMachine);
+    for (const state::Node& node : places) std::erase(spare, path_of(Kind::kMachine, {}, node.place().hostname()));
+    for (const std::string& machine : spare) kubernetes.cordon(machine, true);
+    for (const state::Node& node : {places[0], places[1]}) {
+      const std::string machine = path_of(Kind::kMachine, {}, node.place().hostname());
+      kubernetes.cordon(machine, true);
+      const bool is_drained = simulation_.until([&] { return !kubernetes.has_pod_on(node.place().hostname()); }, 3min);
+      if (!is_drained && case_.faults.empty())
+        simulation_.journal().violate("the drain of " + machine + " does not end");
+      simulation_.pass(90s);
+      kubernetes.cordon(machine, false);
+    }
+    for (const std::string& machine : spare) kubernetes.cordon(machine, false);
+    const auto volume = [](const state::Node& node) { return node.place().volume_id(); };
+    if (case_.faults.empty() && !std::ranges::equal(places, cluster().nodes(), {}, volume, volume))
+      simulation_.journal().violate("a node is replaced for a drain");
   }
 
   bool is_at_rest() {
@@ -298,8 +322,10 @@ class Trial {
     if (ending_ == Ending::kGoal && case_.scenario.is_on_kubernetes) simulation_.around().kubernetes->add_machines(3);
     ending_ = Ending::kGoalAfterExit;
     for (const state::Node& node : cluster().nodes()) {
-      if (injector_.lost_agents().contains(node.place().agent_id()))
+      if (injector_.lost_agents().contains(node.place().agent_id())) {
         simulation_.workload().ask(command::DeclareLost{.agent = node.place().agent_id(), .reason = "broken"});
+        if (node.place().roams()) simulation_.around().kubernetes->fence(node.place().hostname());
+      }
       const model::Kept* kept = state::find_kept(cluster(), node.kept_volume());
       if (kept == nullptr || !injector_.lost_agents().contains(kept->volume().agent_id())) continue;
       model::Request request;

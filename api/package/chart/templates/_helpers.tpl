@@ -15,6 +15,26 @@ app.kubernetes.io/instance: {{ .Release.Name }}
 {{- end }}
 {{- end }}
 
+{{/* Not empty if there is a volume for backups. An upgrade adds none unasked. */}}
+{{- define "esaas.backsUp" -}}
+{{- $backup := .Values.backup | default dict }}
+{{- if or (ne (int .Values.controllers) 1) (not $backup) }}
+{{- else if hasKey $backup "enabled" }}
+{{- if $backup.enabled }}yes{{ end }}
+{{- else if regexMatch `(?m)^\s*\[backup\]` .Values.config }}
+{{- else if or .Release.IsInstall (lookup "v1" "PersistentVolumeClaim" .Release.Namespace (print "backup-" .Release.Name)) }}yes
+{{- end }}
+{{- end }}
+
+{{/* A JSON list. */}}
+{{- define "esaas.claims" -}}
+{{- $names := list (print "backup-" .Release.Name) }}
+{{- range $number := until (int .Values.controllers) }}
+{{- $names = append $names (printf "data-%s-%d" $.Release.Name $number) }}
+{{- end }}
+{{- toJson $names }}
+{{- end }}
+
 {{- define "esaas.config" -}}
 data_dir = "/var/lib/esaas/data"
 
@@ -32,6 +52,13 @@ allow_plain_remote = true
 
 [[kubernetes]]
 {{- $own := dict "namespace_prefix" .Values.namespacePrefix "controller_namespace" .Release.Namespace }}
+{{- $_ := set $own "controller_claims" (include "esaas.claims" . | fromJsonArray) }}
+{{- if eq (int .Values.controllers) 1 }}
+{{- $_ := set $own "controller_machine" "@NODE_NAME@" }}
+{{- end }}
+{{- with .Values.overlay }}
+{{- $_ := set $own "overlay" (toJson .) }}
+{{- end }}
 {{- if (.Values.clusterLoadBalancers).enabled }}
 {{- $marks := list }}
 {{- range $key, $value := .Values.clusterLoadBalancers.annotations }}
@@ -57,6 +84,14 @@ url = "http://@POD_IP@:9080"
 {{- include "esaas.keys" .Values.ha }}
 [ha.kafka]
 {{- include "esaas.keys" .Values.kafka }}
+{{- end }}
+{{- if include "esaas.backsUp" . }}
+
+[backup]
+directory = "/var/backups/esaas/log"
+period_s = {{ .Values.backup.periodSeconds | default 3600 | int }}
+keep = {{ .Values.backup.keep | default 7 | int }}
+with_secrets = true
 {{- end }}
 
 {{ required "config needs at least one engine" .Values.config }}

@@ -3,6 +3,9 @@ kind: ServiceAccount
 metadata:
   name: {{ .Release.Name }}
   labels: {{- include "esaas.labels" . | nindent 4 }}
+  {{- with (.Values.serviceAccount).annotations }}
+  annotations: {{ toJson . }}
+  {{- end }}
 ---
 # It can read no Secret, and delete no volume or namespace. confinement.yaml limits where it writes.
 apiVersion: rbac.authorization.k8s.io/v1
@@ -12,7 +15,7 @@ metadata:
   labels: {{- include "esaas.labels" . | nindent 4 }}
 rules:
   - {apiGroups: [""], resources: [nodes], verbs: [list, watch]}
-  - {apiGroups: [""], resources: [namespaces], verbs: [list, watch, create]}
+  - {apiGroups: [""], resources: [namespaces], verbs: [list, watch, create, patch]}
   - {apiGroups: [""], resources: [persistentvolumes], verbs: [list, watch, patch]}
   - {apiGroups: [""], resources: [persistentvolumeclaims, services], verbs: [list, watch, create, patch, delete]}
   - {apiGroups: [""], resources: [pods], verbs: [list, watch, create, delete]}

@@ -23,9 +23,14 @@ spec:
       expression: >-
         variables.kind != "namespaces" || (object.metadata.name.startsWith(variables.prefix) &&
           object.metadata.?labels[?"pod-security.kubernetes.io/enforce"].orValue("") == "restricted")
-    - message: it changes only the volumes of its tenants
+    - message: it changes only the namespaces that it has created
+      expression: variables.kind != "namespaces" || oldObject == null || oldObject.metadata.?labels[?"esaas/installation"].hasValue()
+    - message: it changes only the volumes of its tenants, and retains its own
       expression: >-
         variables.kind != "persistentvolumes" || (
+          oldObject.spec.?claimRef.?namespace.orValue("") == "{{ .Release.Namespace }}" &&
+          oldObject.spec.claimRef.name in {{ include "esaas.claims" . }} && object.spec.claimRef == oldObject.spec.claimRef &&
+          object.metadata.?labels == oldObject.metadata.?labels && object.spec.persistentVolumeReclaimPolicy == "Retain") || (
           (oldObject.spec.?claimRef.?namespace.orValue("").startsWith(variables.prefix) ||
             oldObject.metadata.?labels[?"esaas/installation"].hasValue()) &&
           object.spec.?claimRef.?namespace.orValue(variables.prefix).startsWith(variables.prefix))

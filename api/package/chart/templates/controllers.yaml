@@ -20,20 +20,23 @@ spec:
     matchLabels: {{- include "esaas.labels" . | nindent 6 }}
   template:
     metadata:
-      labels: {{- include "esaas.labels" . | nindent 8 }}
+      labels: {{- merge (include "esaas.labels" . | fromYaml) (.Values.podLabels | default dict) | toYaml | nindent 8 }}
       annotations:
+        {{- with .Values.podAnnotations }}{{ toYaml . | nindent 8 }}{{ end }}
         esaas/configuration: {{ include "esaas.config" . | sha256sum }}
     spec:
       serviceAccountName: {{ .Release.Name }}
       enableServiceLinks: false
-      terminationGracePeriodSeconds: 60
-      securityContext:
-        runAsNonRoot: true
-        runAsUser: 1000
-        runAsGroup: 1000
-        fsGroup: 1000
-        fsGroupChangePolicy: OnRootMismatch
-        seccompProfile: {type: RuntimeDefault}
+      {{- /* `helm upgrade --reuse-values` gives an older release none of the newer defaults. */}}
+      terminationGracePeriodSeconds: {{ .Values.terminationGracePeriodSeconds | default 3600 | int }}
+      {{- $ids := ternary .Values.podSecurityContext (dict "runAsUser" 1000 "runAsGroup" 1000 "fsGroup" 1000) (hasKey .Values "podSecurityContext") }}
+      {{- $restricted := dict "runAsNonRoot" true "fsGroupChangePolicy" "OnRootMismatch" "seccompProfile" (dict "type" "RuntimeDefault") }}
+      securityContext: {{ mergeOverwrite $restricted ($ids | default dict) | toJson }}
+      {{- range $key := list "imagePullSecrets" "priorityClassName" "nodeSelector" "tolerations" "affinity" }}
+      {{- with get $.Values $key }}
+      {{ $key }}: {{ toJson . }}
+      {{- end }}
+      {{- end }}
       topologySpreadConstraints:
         - maxSkew: 1
           topologyKey: kubernetes.io/hostname
@@ -43,15 +46,26 @@ spec:
       containers:
         - name: esaas
           image: {{ .Values.image | quote }}
+          {{- with .Values.imagePullPolicy }}
+          imagePullPolicy: {{ . }}
+          {{- end }}
           command:
             - sh
             - -ec
             - >-
-              sed "s/@POD_NAME@/$POD_NAME/; s/@POD_IP@/$POD_IP/" /etc/esaas/config/esaas.toml > /tmp/esaas.toml;
+              sed "s/@POD_NAME@/$POD_NAME/; s/@POD_IP@/$POD_IP/; s/@NODE_NAME@/$NODE_NAME/" /etc/esaas/config/esaas.toml > /tmp/esaas.toml;
+              {{- if include "esaas.backsUp" . }}
+              if [ ! -e /var/lib/esaas/data ] && [ -n "$(ls /var/backups/esaas/log 2>/dev/null)" ]; then
+              rm -rf /var/lib/esaas/restored;
+              esaas backup restore --backups /var/backups/esaas/log --data-dir /var/lib/esaas/restored;
+              mv /var/lib/esaas/restored /var/lib/esaas/data; fi;
+              {{- end }}
               exec esaas serve --config /tmp/esaas.toml
           env:
             - {name: POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
             - {name: POD_IP, valueFrom: {fieldRef: {fieldPath: status.podIP}}}
+            - {name: NODE_NAME, valueFrom: {fieldRef: {fieldPath: spec.nodeName}}}
+            {{- with .Values.extraEnv }}{{ toYaml . | nindent 12 }}{{ end }}
           ports:
             - {name: api, containerPort: 9080}
           {{- $scheme := ternary "HTTP" "HTTPS" (empty .Values.tlsSecret) }}
@@ -68,6 +82,10 @@ spec:
             - {name: data, mountPath: /var/lib/esaas}
             - {name: config, mountPath: /etc/esaas/config}
             - {name: tmp, mountPath: /tmp}
+            {{- if include "esaas.backsUp" . }}
+            - {name: backup, mountPath: /var/backups/esaas}
+            {{- end }}
+            {{- with .Values.extraVolumeMounts }}{{ toYaml . | nindent 12 }}{{ end }}
             {{- if .Values.tlsSecret }}
             - {name: tls, mountPath: /etc/esaas/tls}
             {{- end }}
@@ -77,6 +95,10 @@ spec:
       volumes:
         - {name: config, configMap: {name: {{ .Release.Name }} } }
         - {name: tmp, emptyDir: {} }
+        {{- if include "esaas.backsUp" . }}
+        - {name: backup, persistentVolumeClaim: {claimName: backup-{{ .Release.Name }} } }
+        {{- end }}
+        {{- with .Values.extraVolumes }}{{ toYaml . | nindent 8 }}{{ end }}
         {{- with .Values.tlsSecret }}
         - {name: tls, secret: {secretName: {{ . }} } }
         {{- end }}

@@ -9,7 +9,7 @@
 
 #include "core/base/result.h"
 
-namespace esaas::api::cli {
+namespace esaas::api::config {
 
 /// Several documents ("---") are an array of those that are not empty. A plain scalar is a number only when the number
 /// is written like it: 1.10 and 007 stay text, for versions and settings, but 1.10 is a number in a declared body. The
@@ -25,4 +25,4 @@ using Lines = std::map<std::string, std::size_t, std::less<>>;
 /// Of YAML, and so of JSON. What cannot be read has none.
 Lines lines_of_values(const std::string& text);
 
-}  // namespace esaas::api::cli
+}  // namespace esaas::api::config

@@ -1,4 +1,4 @@
-#include "api/cli/yaml_text.h"
+#include "api/config/yaml_text.h"
 
 #include <fmt/format.h>
 #include <re2/re2.h>
@@ -17,7 +17,7 @@
 
 #include "core/base/saved_text.h"
 
-namespace esaas::api::cli {
+namespace esaas::api::config {
 namespace {
 
 namespace json = boost::json;
@@ -220,4 +220,4 @@ Lines lines_of_values(const std::string& text) {
   return lines;
 }
 
-}  // namespace esaas::api::cli
+}  // namespace esaas::api::config

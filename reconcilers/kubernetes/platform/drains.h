@@ -1,0 +1,22 @@
+#pragma once
+// What a cordon, or an autoscaler's taint, means for the nodes on a machine (decision 0057). They leave it. If one has
+// nowhere to go and the machine is to stay, they stop as for a reboot until it is uncordoned.
+
+#include <span>
+
+#include "reconcilers/kubernetes/platform/subject.h"
+
+namespace esaas::kubernetes {
+
+/// One that is eligible, has no other node of the cluster, and can attach the node's volume if that can follow.
+bool has_another_machine(const Round& round, const Subject& subject);
+
+/// For the machines of one cluster's nodes.
+Events evacuations_to_begin(Round& round, std::span<const Subject> subjects);
+/// Of machines that are uncordoned, or removed and without a node.
+Events evacuations_to_end(const Options& options, const Cache& cache, const state::FleetState& fleet);
+
+/// A drain of the controller's own machine cannot end until the controller has stopped or moved these nodes.
+bool is_needed_by_drain(const Options& options, const state::Fleet& head, const state::Cluster& cluster);
+
+}  // namespace esaas::kubernetes
