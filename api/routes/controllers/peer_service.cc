@@ -141,7 +141,10 @@ asio::awaitable<http::Response> PeerService::answer_here(std::shared_ptr<http::E
   if (ground_.leads && !ground_.peers.is_current()) co_return problem_for(exchange->request, loop::no_leader());
   // A standby states what it had before the read, a leader what it has after a change.
   std::optional<ha::ControllerView> standby;
-  if (!ground_.leads) standby = ground_.peers.self();
+  if (!ground_.leads) {
+    standby = ground_.peers.self();
+    standby->seq = ground_.front.status().durable_seq;  // what it tells the other controllers may be a turn older
+  }
   auto response = co_await ground_.api.handle(exchange);
   if (is_early(exchange->request, response)) {
     response = problem_for(exchange->request, {ErrorCode::kUnavailable, "this controller does not have that event yet",
