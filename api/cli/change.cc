@@ -235,6 +235,7 @@ Result<json::object> send_change(const Session& session, const ChangeOptions& op
   }
   Query query{.method = method, .target = target, .body = body.empty() ? "" : json::serialize(body)};
   if (options.dry_run) query.target = with_parameter(target, "dry_run=true");
+  query.headers.emplace_back("ESaaS-Messages", "steps");
   if (!options.reason.empty()) query.headers.emplace_back("X-Reason", options.reason);
   if (!options.emergency.empty()) query.headers.emplace_back("X-Emergency", options.emergency);
   if (!options.idempotency_key.empty()) query.headers.emplace_back("Idempotency-Key", options.idempotency_key);

@@ -232,6 +232,17 @@ TEST_F(DefinitionRoutes, ARepeatedKeyGivesTheFirstOperations) {
   EXPECT_EQ(patch("{}", "", headers).status, 422U);
 }
 
+TEST_F(DefinitionRoutes, TheRepeatOfASingleChangeEqualsItsFirstAnswer) {
+  const auto label = [&](const std::string& value, const TestClient::Headers& headers) {
+    return client_->request("PATCH", "/v1/clusters/search/labels",
+                            R"({"labels": [{"key": "team", "value": ")" + value + "\"}]}", headers);
+  };
+  json::object first = label("a", {{"Idempotency-Key", "once"}}).json();
+  first["replayed"] = true;
+  EXPECT_EQ(label("a", {{"Idempotency-Key", "once"}}).json(), first);
+  EXPECT_EQ(steps_of(label("b", {{"Idempotency-Key", "next"}, {"ESaaS-Messages", "steps"}})).size(), 1U);
+}
+
 TEST_F(DefinitionRoutes, AccessOutlivesTheProxies) {
   settle();
   const json::value access = read().at("proxies").at("access");

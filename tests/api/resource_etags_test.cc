@@ -78,7 +78,8 @@ TEST_F(ResourceEtags, AreHonouredByAPatch) {
 TEST_F(ResourceEtags, TheServerSaysWhatOneChangeChanges) {
   const auto told = [&](const char* method, const std::string& path, const char* body) {
     const auto what = [&](const char* query) {
-      const auto answer = client_->request(method, path + query, body, {{"Idempotency-Key", body}}).json();
+      const TestClient::Headers headers{{"Idempotency-Key", body}, {"ESaaS-Messages", "steps"}};
+      const auto answer = client_->request(method, path + query, body, headers).json();
       return text_at(item_at(json_at(answer, {"steps"}), 0), {"what"});
     };
     const std::string previewed = what("?dry_run=true");

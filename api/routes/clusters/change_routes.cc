@@ -133,7 +133,7 @@ Answer change_cluster(Call& call) {
   if (!is_repository && cluster && options.rehearsal != model::REHEARSAL_ONLY)
     what = what_changes(*cluster, operation.request);
   auto answer = co_await submit_operation(call, std::move(options), std::move(operation));
-  co_return with_step(std::move(answer), what, cluster.get());
+  co_return with_step(call.request(), std::move(answer), what, cluster.get());
 }
 
 }  // namespace esaas::api

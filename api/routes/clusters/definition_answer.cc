@@ -65,8 +65,10 @@ Answer answer_with_previews(const Call& call, command::DefineCluster define, con
   co_return http::json_response(answer);
 }
 
-Result<http::Response> with_step(Result<http::Response> answer, const std::string& what,
+Result<http::Response> with_step(const http::Request& request, Result<http::Response> answer, const std::string& what,
                                  const state::Cluster* cluster) {
+  // A repeat returns the first answer, and the step is not stored with the key.
+  if (request.has_idempotency_key && request.messages != "steps") return answer;
   const auto is_replay = [](const auto& header) { return header.first == "Idempotency-Replayed"; };
   if (!answer || what.empty() || std::ranges::any_of(answer->headers, is_replay)) return answer;
   const auto open = cluster != nullptr ? definition::open_operations_of(*cluster) : std::vector<std::string>();

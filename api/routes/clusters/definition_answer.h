@@ -16,7 +16,7 @@ Answer answer_with_previews(const Call& call, command::DefineCluster define, con
 
 /// For the route of one change: says `what` changes as the one step of a definition would, so that clients compare
 /// nothing. `cluster` is null for a change of a tenant.
-Result<http::Response> with_step(Result<http::Response> answer, const std::string& what,
+Result<http::Response> with_step(const http::Request& request, Result<http::Response> answer, const std::string& what,
                                  const state::Cluster* cluster = nullptr);
 
 }  // namespace esaas::api

@@ -114,7 +114,7 @@ Answer set_retention(Call& call) {
   const auto tenant = find_visible_tenant(call, set.tenant).value_or(nullptr);
   const std::string what = keeping_changes(tenant ? tenant->keep_deleted_s() : 0, set.keep_s);
   auto response = co_await answer_change(call, std::move(set), options, std::move(answer));
-  co_return with_step(std::move(response), what);
+  co_return with_step(call.request(), std::move(response), what);
 }
 
 }  // namespace esaas::api

@@ -376,7 +376,9 @@ known_setting:
     value: {type: string}
 one_step:
   type: object
-  description: As in the answer to a change of a definition. Absent if no value changes, and in a replayed answer
+  description: >-
+    As in the answer to a change of a definition. Absent if no value changes, and in a replayed answer. A request with an
+    Idempotency-Key therefore gets them only with the header `ESaaS-Messages: steps`
   properties:
     steps: {type: array, items: {type: object, required: [what], properties: {what: {type: string, description: 'What changes, from what to what'}}}}
     earlier_operations: {type: array, items: {type: string}, description: The cluster's open operations; none for a tenant}

@@ -133,7 +133,7 @@ Answer set_contents(Call& call) {
                                        bodies_of(operation.request.content().items()));
   }
   auto answer = co_await submit_operation(call, std::move(options), std::move(operation));
-  co_return with_step(std::move(answer), what, cluster.get());
+  co_return with_step(call.request(), std::move(answer), what, cluster.get());
 }
 
 }  // namespace esaas::api

@@ -134,7 +134,7 @@ Answer set_tenant_policies(Call& call) {
   const std::string what = definition::changes_between(before, esaas::to_json(set.policies));
   auto submission = make_submission(call, std::move(set), options);
   auto answer = (options.dry_run ? preview_policies : submit_setting)(call, std::move(submission));
-  co_return with_step(co_await std::move(answer), what);
+  co_return with_step(call.request(), co_await std::move(answer), what);
 }
 
 Result<http::Response> get_quota(Call& call) {
@@ -171,7 +171,7 @@ Answer set_quota(Call& call) {
   const std::string what = definition::changes_between(before, to_json(set.quota));
   auto submission = make_submission(call, std::move(set), options);
   auto answer = (options.dry_run ? answer_preview : submit_setting)(call, std::move(submission));
-  co_return with_step(co_await std::move(answer), what);
+  co_return with_step(call.request(), co_await std::move(answer), what);
 }
 
 }  // namespace esaas::api
