@@ -143,7 +143,8 @@ asio::awaitable<http::Response> PeerService::answer_here(std::shared_ptr<http::E
   std::optional<ha::ControllerView> standby;
   if (!ground_.leads) {
     standby = ground_.peers.self();
-    standby->seq = ground_.front.status().durable_seq;  // what it tells the other controllers may be a turn older
+    // What it tells the other controllers may be a turn older than what it has published.
+    standby->seq = std::max(standby->seq, ground_.front.status().durable_seq);
   }
   auto response = co_await ground_.api.handle(exchange);
   if (is_early(exchange->request, response)) {
