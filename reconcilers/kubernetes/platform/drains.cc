@@ -65,9 +65,7 @@ std::string_view why_it_ends(const Options& options, const Machine* machine, con
 
 }  // namespace
 
-bool has_another_machine(const Round& round, const Subject& subject) {
-  const Volume* volume = subject.site.volume;
-  const bool follows = volume != nullptr && can_follow(*volume, subject.node.place().hostname(), round.cache.machines);
+bool has_another_machine(const Round& round, const Subject& subject, const Volume* volume) {
   const std::string& zone = subject.node.place().zone();
   return std::ranges::any_of(round.cache.machines.all(), [&](const auto& entry) {
     const Machine& machine = entry.second;
@@ -76,7 +74,7 @@ bool has_another_machine(const Round& round, const Subject& subject) {
     const auto is_there = [&](const state::Node& other) {
       return other.place().hostname() == machine.meta.name && keep_apart(subject.cluster, subject.node, other);
     };
-    return (!follows || (is_in_zone && can_attach(*volume, machine))) &&
+    return (volume == nullptr || (is_in_zone && can_attach(*volume, machine))) &&
            std::ranges::none_of(subject.cluster.nodes(), is_there) &&
            is_eligible(round.options, subject.cluster.tenant(), machine);
   });

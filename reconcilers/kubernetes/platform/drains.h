@@ -8,8 +8,9 @@
 
 namespace esaas::kubernetes {
 
-/// One that is eligible, has no other node of the cluster, and can attach the node's volume if that can follow.
-bool has_another_machine(const Round& round, const Subject& subject);
+/// One that is eligible, and has no other node of the cluster. With `volume`, it is in the node's zone and can attach
+/// that.
+bool has_another_machine(const Round& round, const Subject& subject, const Volume* volume = nullptr);
 
 /// For the machines of one cluster's nodes.
 Events evacuations_to_begin(Round& round, std::span<const Subject> subjects);

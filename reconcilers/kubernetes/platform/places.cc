@@ -28,7 +28,8 @@ bool roams_from(const Round& round, const Subject& subject, const Machine& machi
   if (!state::is_reserved(subject.node)) return roams(round, subject, machine.meta.name);
   if (has_volume(subject.cluster, subject.node) && subject.site.volume == nullptr) return subject.node.place().roams();
   return roams(round, subject, machine.meta.name) &&
-         (!machine.is_cordoned || is_being_removed(round.options, machine) || has_another_machine(round, subject));
+         (!machine.is_cordoned || is_being_removed(round.options, machine) ||
+          has_another_machine(round, subject, subject.site.volume));
 }
 
 void add_scheduled(const Round& round, const Subject& subject, const Machine& machine, Events& events) {
