@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "core/state/following.h"
+#include "core/state/launch_inputs.h"
 #include "core/state/node_facts.h"
 #include "core/state/timetable.h"
 
@@ -24,6 +25,11 @@ bool is_of_campaign(const state::FleetState& fleet, const state::Cluster& cluste
         state::find_downtime(fleet.head, state::find_node(cluster, restart.node())->place().agent_id());
     return agent != nullptr && !agent->downtime().campaign().empty();
   }
+  // So does a restart that only takes a node off an evacuated agent.
+  const state::Node& node = *state::find_node(cluster, restart.node());
+  if (state::runs_as_wanted(cluster, node) &&
+      std::ranges::count(fleet.head.evacuations(), node.place().agent_id(), &state::Evacuation::agent_id) > 0)
+    return false;
   const state::Operation* operation = fleet.find_operation(cluster.active_operation());
   return operation != nullptr && operation->has_campaign() && operation->request().has_restart();
 }
