@@ -91,6 +91,7 @@ void reconcile_running(const View& view, Draft& draft) {
   reconcile_growth(view, draft);
   reconcile_upgrade(view, draft);
   reconcile_full_restart(view, draft);
+  adopt_evictions(view, draft);
   reconcile_launches(view, draft, choose_places(view, draft, may_place_companion, choose_kept_places(view, draft)));
   reconcile_exclusions(view, draft);
   reconcile_voting(view, draft);

@@ -45,6 +45,23 @@ asio::awaitable<void> look_for_direct_clients(const Call& call, PreviewedSteps& 
   steps.direct_clients = reconcile::direct_clients_outlook(*steps.before, *steps.used, seen ? &*seen : nullptr);
 }
 
+/// A preview is of use without the platform's answer.
+constexpr std::chrono::seconds kVettingTimeout{10};
+
+asio::awaitable<void> ask_platform(const Call& call, std::shared_ptr<PreviewedSteps> steps) {
+  using Refusals = std::vector<std::string>;
+  const auto starts_nodes = [](const reconcile::Preview& one) { return one.nodes.added + one.nodes.restarted > 0; };
+  if (std::ranges::none_of(steps->previews, starts_nodes)) co_return;
+  reconcile::Preview& last = steps->previews.back();
+  std::function<void(std::function<void(Refusals)>)> start = [&](std::function<void(Refusals)> answer) {
+    call.foundation.front.vet(std::make_shared<const state::Cluster>(last.after), std::move(answer));
+  };
+  const auto refusals = co_await call.exchange->ask<Refusals>(std::move(start), kVettingTimeout);
+  if (!refusals) co_return;
+  last.sentences.insert(last.sentences.begin(), refusals->begin(), refusals->end());
+  last.obstacles.insert(last.obstacles.begin(), refusals->begin(), refusals->end());
+}
+
 asio::awaitable<Result<std::shared_ptr<PreviewedSteps>>> judge_steps(const Call& call, const loop::Preview& checked,
                                                                      std::vector<model::Request> later) {
   const auto steps = std::make_shared<PreviewedSteps>();
@@ -88,6 +105,7 @@ asio::awaitable<Result<std::shared_ptr<PreviewedSteps>>> judge_steps(const Call&
     return Result<void>();
   };
   ESAAS_CO_CHECK(co_await call.foundation.reads.run<void>(call.exchange, std::move(judge)));
+  co_await ask_platform(call, steps);
   co_return steps;
 }
 

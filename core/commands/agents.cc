@@ -91,8 +91,8 @@ std::unexpected<Error> refuse_seen(const state::Cluster& cluster, const Node& no
                 "agent", "task_is_seen");
   }
   return fail(ErrorCode::kConflict,
-              (model::is_scheduled(node.place()) ? "Kubernetes reports node " : "Mesos reports node ") + node.name() +
-                  " of cluster " + cluster.name() + " running on " + node.place().hostname() +
+              std::string(model::platform_kind(node.place()).title) + " reports node " + node.name() + " of cluster " +
+                  cluster.name() + " running on " + node.place().hostname() +
                   ": it is not lost. To move it, evacuate its agent",
               "agent", "task_is_seen");
 }

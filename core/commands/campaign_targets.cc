@@ -182,7 +182,7 @@ Result<std::vector<model::Target>> select_agents(const model::CampaignPlan& plan
     target.set_group(work.by().empty() ? agent.id : group->value());
   }
   if (!unknown.empty())
-    return refuse("agents.agents", "Mesos lists no agent " + std::string(*unknown.begin()), "known_agent");
+    return refuse("agents.agents", "no platform lists an agent " + std::string(*unknown.begin()), "known_agent");
   if (targets.empty()) return refuse("agents", "no agent matches", "selects_something");
   std::ranges::sort(targets, {}, [&](const model::Target& one) {
     return std::tie(work.by().empty() ? one.hostname() : one.group(), one.hostname(), one.name());

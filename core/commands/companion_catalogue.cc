@@ -142,8 +142,9 @@ Result<void> settle_kind(const state::Cluster& cluster, const model::CompanionCa
     defaults.set_disk_mib(kind->disk_mib);
     *wanted.mutable_resources() = with(defaults, wanted.resources());
   }
-  if (!kind->folder_root.empty() && model::platform_of(cluster.spec()) != model::kMesos)
-    return refuse("kind", kind->name + " needs a lasting folder, which only clusters on Mesos have", "fits_kind");
+  if (!kind->folder_root.empty() && !model::platform_kind(cluster.spec()).has_lasting_folders)
+    return refuse("kind", kind->name + " needs a lasting folder, which the cluster's platform does not have",
+                  "fits_kind");
   if (kind->consumes_kafka) return settle_kafka(cluster, *catalogue, *kind, wanted);
   if (wanted.has_kafka()) return refuse("kafka", kind->name + " does not consume from Kafka", "fits_kind");
   return {};

@@ -15,7 +15,7 @@ struct Binding {
 // An override may accept a loss: the last copy of a shard, the quorum for a while, even what nobody can tell because
 // the cluster is silent (design law 10; without it a cluster that a wrong setting made silent could never be mended).
 // It can not make Mesos give what it has not given, or let two masters be elected, which corrupts without a word.
-constexpr std::string_view kMesos = "it waits for Mesos, and the operation cannot proceed without that";
+constexpr std::string_view kOutside = "it waits for the platform, and the operation cannot proceed without that";
 constexpr std::string_view kPlatform = "it waits for a platform, and the operation cannot proceed without that";
 constexpr std::string_view kCatalogue = "a version that is not in the catalogue cannot be started";
 constexpr std::string_view kTwoMasters =
@@ -44,16 +44,16 @@ constexpr std::array kBinding{
     Binding{rule::kSideOperationWaitsForSnapshot, kBeside},
     Binding{rule::kElasticsearchDoesNotAnswer, kBeside},
     Binding{rule::kElasticsearchRefusesSetting, kRefused},
-    Binding{rule::kWaitsForOffer, kMesos},
-    Binding{rule::kWaitsForOwnAgent, kMesos},
+    Binding{rule::kWaitsForOffer, kOutside},
+    Binding{rule::kWaitsForOwnAgent, kOutside},
     Binding{rule::kWaitsForPlatform, kPlatform},
     Binding{rule::kWaitsForOtherNetwork, kPlatform},
-    Binding{rule::kWaitsForKeptVolume, kMesos},
-    Binding{rule::kWaitsForUnreachableTask, kMesos},
-    Binding{rule::kWaitsForMesosAnswer, kMesos},
-    Binding{rule::kWaitsForRoomToGrow, kMesos},
-    Binding{rule::kGrowthIsNotOnOffer, kMesos},
-    Binding{rule::kReleaseIsRefused, kMesos},
+    Binding{rule::kWaitsForKeptVolume, kOutside},
+    Binding{rule::kWaitsForUnreachableTask, kOutside},
+    Binding{rule::kWaitsForMesosAnswer, kOutside},
+    Binding{rule::kWaitsForRoomToGrow, kOutside},
+    Binding{rule::kGrowthIsNotOnOffer, kOutside},
+    Binding{rule::kReleaseIsRefused, kOutside},
     Binding{rule::kVersionInTheCatalogue, kCatalogue},
     Binding{rule::kVersionCanBeLaunched, kCatalogue},
     Binding{rule::kVersionsWorkTogether, kVersions},

@@ -31,7 +31,8 @@ std::vector<Judged> places_of(const state::Cluster& cluster, const std::string& 
   for (const state::Node& node : cluster.nodes()) {
     if (node.group() != group || !state::has_place(node)) continue;
     // Kubernetes is still looking for a machine by the old constraints.
-    const bool is_sought = model::is_scheduled(node.place()) && node.place_status() == state::PLACE_STATUS_INTENDED;
+    const bool is_sought =
+        !model::platform_kind(node.place()).makes_offers && node.place_status() == state::PLACE_STATUS_INTENDED;
     add(node.place(), !node.removing(), !is_sought || node.has_kept_volume());
   }
   for (const model::Kept& kept : cluster.kept().items()) {
@@ -67,7 +68,7 @@ void judge(const model::Constraint& constraint, std::uint32_t count, std::vector
     subject.here = subject.value ? residents[*subject.value] : 0;
     subject.least = spare > 0 || share == 0 ? share : share - 1;
     // The log does not have the labels of a Kubernetes machine.
-    const bool is_known = subject.value || !model::is_scheduled(*one.place);
+    const bool is_known = subject.value || model::platform_kind(*one.place).makes_offers;
     one.fits = was_applied(one) || (is_known && model::rule_of(constraint.operator_())->allows(subject));
     if (!one.fits || !one.counts || !subject.value) continue;
     if (residents[*subject.value]++ == share && spare > 0) --spare;

@@ -43,7 +43,7 @@ Result<std::vector<event::Event>> decide(const state::FleetState& state, const D
   }
   if (has_amounts(tenant->quota()) || tenant->has_quota_intended()) {
     return fail(ErrorCode::kConflict,
-                "the Mesos master still has a quota for tenant " + command.name +
+                "the platform still has a quota for tenant " + command.name +
                     ": remove it first, with `esaas tenant quota set " + command.name + " --none --wait`",
                 "name", "no_quota");
   }

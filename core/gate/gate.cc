@@ -110,7 +110,7 @@ bool shows_no_data(const state::Cluster* cluster, Act act, const Event& event) {
   const state::Node* node = state::find_node(*cluster, volume.node);
   if (node == nullptr) return false;
   // Nothing is launched on a scheduled place before it is confirmed.
-  if (model::is_scheduled(node->place()) && node->place_status() == state::PLACE_STATUS_INTENDED &&
+  if (!model::platform_kind(node->place()).makes_offers && node->place_status() == state::PLACE_STATUS_INTENDED &&
       !node->create_operation().empty())
     return true;
   // A volume that is only given up is kept if it ever comes back.

@@ -13,7 +13,9 @@ inline const std::string& address_of(const Place& place) {
   return place.address().empty() ? place.hostname() : place.address();
 }
 
-/// What the node binds. On a scheduled platform its address is a Service's, which leads to whichever it has.
-inline std::string bound_address_of(const Place& place) { return is_scheduled(place) ? "0.0.0.0" : address_of(place); }
+/// What the node binds. An isolated task does not have the address that is routed to it.
+inline std::string bound_address_of(const Place& place) {
+  return platform_kind(place).isolates_tasks ? "0.0.0.0" : address_of(place);
+}
 
 }  // namespace esaas::model

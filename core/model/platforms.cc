@@ -35,6 +35,16 @@ std::string agent_id_on(std::string_view platform, std::string_view machine) {
   return std::string(machine) + "@" + std::string(platform);
 }
 
+Place unscheduled_place(std::string_view platform, const Resources& resources) {
+  Place place;
+  place.set_agent_id(agent_id_on(platform, ""));
+  place.set_hostname(std::string(platform));
+  place.set_http_port(kHttpPort);
+  place.set_transport_port(kTransportPort);
+  *place.mutable_resources() = resources;
+  return place;
+}
+
 std::string short_digest(std::string_view text) { return to_hex(to_bytes(blake2b_256(text)).substr(0, 6)); }
 
 std::string label_with_digest(std::string stem, std::string_view of) {

@@ -1,9 +1,10 @@
 #pragma once
-// The platforms of an installation, and which of them an agent or a cluster is on (decision 0057). Pure.
+// The platforms of an installation, what each can do, and which an agent or a cluster is on (decision 0057). Pure.
 //
-// A scheduled platform chooses machines itself, as Kubernetes does. Its agents are called MACHINE@PLATFORM, so the id
-// in a place, a task or an offer tells whose it is. Mesos's ids have no @.
+// Agents of Kubernetes are called MACHINE@PLATFORM, so the id in a place or a task tells whose it is. Mesos's ids have
+// no @. Shared code asks for a capability, never for the name.
 
+#include <cstdint>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -14,6 +15,41 @@ namespace esaas::model {
 
 inline constexpr std::string_view kMesos = "mesos";
 
+/// What differs between kinds of platforms.
+struct PlatformKind {
+  std::string_view name;
+  std::string_view title;
+  std::string_view disk_class;  ///< its word for what a group's disk type names
+  /// It offers the resources of agents, and the controller chooses. Otherwise its own scheduler does, by labels that
+  /// the log does not have, and it confirms each place before anything is launched there.
+  bool makes_offers = false;
+  /// A task has its own container and network, and an address that the platform routes to it. The controller's
+  /// confinement and firewall do not apply.
+  bool isolates_tasks = false;
+  bool probes_nodes = false;    ///< it opens connections to their HTTP ports
+  bool restarts_tasks = false;  ///< it can run a crashed task's command again
+  bool tells_free_disk = false;
+  bool has_lasting_folders = false;  ///< for companions
+};
+
+inline constexpr PlatformKind kMesosKind{.name = kMesos,
+                                         .title = "Mesos",
+                                         .disk_class = "disk profile",
+                                         .makes_offers = true,
+                                         .tells_free_disk = true,
+                                         .has_lasting_folders = true};
+inline constexpr PlatformKind kKubernetesKind{.name = "kubernetes",
+                                              .title = "Kubernetes",
+                                              .disk_class = "storage class",
+                                              .isolates_tasks = true,
+                                              .probes_nodes = true,
+                                              .restarts_tasks = true};
+
+/// Of a task that has a network of its own.
+inline constexpr std::uint32_t kHttpPort = 9200;
+inline constexpr std::uint32_t kTransportPort = 9300;
+
+/// One that makes no offers.
 struct ScheduledPlatform {
   std::string name;
   bool has_snapshot_folder = false;       ///< nodes of a tenant share a file system there
@@ -43,9 +79,19 @@ inline std::string_view platform_of_agent(std::string_view agent_id) {
 inline std::string_view platform_of(const Place& place) { return platform_of_agent(place.agent_id()); }
 inline std::string_view platform_of(const ClusterSpec& spec) { return spec.has_platform() ? spec.platform() : kMesos; }
 
-inline bool is_scheduled(std::string_view agent_id) { return agent_id.contains('@'); }
-inline bool is_scheduled(const Place& place) { return is_scheduled(place.agent_id()); }
+inline const PlatformKind& platform_kind(std::string_view platform) {
+  return platform == kMesos ? kMesosKind : kKubernetesKind;
+}
+inline const PlatformKind& platform_kind(const Place& place) { return platform_kind(platform_of(place)); }
+inline const PlatformKind& platform_kind(const ClusterSpec& spec) { return platform_kind(platform_of(spec)); }
+inline const PlatformKind& platform_kind_at(std::string_view agent_id) {
+  return platform_kind(platform_of_agent(agent_id));
+}
+
 inline bool has_machine(const Place& place) { return !place.agent_id().starts_with('@'); }
+
+/// What a platform that makes no offers is asked for: a size, without a machine.
+Place unscheduled_place(std::string_view platform, const Resources& resources);
 
 /// Twelve hexadecimal digits.
 std::string short_digest(std::string_view text);

@@ -168,6 +168,7 @@ void apply(Node& node, const event::PlaceAdopted& payload, const event::Event& e
   node.set_place_status(PLACE_STATUS_RESERVED);
   node.set_place_seq(event.seq());
   node.set_ever_joined(true);  // for all that is known: the volume is not empty
+  if (payload.has_run()) node.set_attempt(std::max(node.attempt(), 1U));
 }
 
 void apply(Node& node, const event::PlaceGrowthIntended& payload, const event::Event& event) {
@@ -255,7 +256,8 @@ void apply(Node& node, const event::TaskStatusChanged& payload, const event::Eve
     if (payload.state() == model::TASK_STATE_GONE_BY_OPERATOR && is_of_the_place) task.set_state(payload.state());
     return;
   }
-  if (task.state() != payload.state()) task.set_state_since_at_us(event.time_at_us());
+  if (task.state() != payload.state() || payload.has_restarts()) task.set_state_since_at_us(event.time_at_us());
+  if (payload.has_restarts()) task.set_restarts(payload.restarts());
   task.set_state(payload.state());
   task.set_reason(payload.reason());
   task.set_message(payload.message());

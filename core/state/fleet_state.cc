@@ -97,6 +97,12 @@ bool is_proxy(const model::NodeGroup& group) { return has_role(group, model::NOD
 
 bool is_kibana(const model::NodeGroup& group) { return has_role(group, model::NODE_ROLE_KIBANA); }
 
+const Evacuation* find_downtime(const Fleet& head, const model::Place& place) {
+  const Evacuation* found = find_downtime(head, place.agent_id());
+  if (found == nullptr || found->downtime().places().empty()) return found;
+  return std::ranges::count(found->downtime().places(), place.volume_id()) > 0 ? found : nullptr;
+}
+
 const Evacuation* find_downtime(const Fleet& head, std::string_view agent_id) {
   const auto found = std::ranges::find_if(
       head.evacuations(), [&](const Evacuation& one) { return one.agent_id() == agent_id && one.has_downtime(); });

@@ -38,6 +38,8 @@ std::vector<const Operation*> side_operations_of(const FleetState& state, const 
 
 /// Null: the agent is not being made safe to stop.
 const Evacuation* find_downtime(const Fleet& head, std::string_view agent_id);
+/// The same, unless it is only for other places on that agent.
+const Evacuation* find_downtime(const Fleet& head, const model::Place& place);
 
 /// The node with this name, also one of a rehearsal, or null.
 const Node* find_node(const Cluster& cluster, std::string_view name);

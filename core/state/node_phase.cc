@@ -15,7 +15,7 @@ const std::vector<Transition>& transitions() {
   using event::Event;
   static const std::vector<Transition> table{
       {Event::kTaskLaunchIntended, {kStopped, kRetired}, {kStarting, kLeaving, kDrained}},
-      {Event::kNodeRestartBegan, {kStarting, kServing}, {kPreparing}},
+      {Event::kNodeRestartBegan, {kStarting, kServing, kStopped}, {kPreparing, kStopped}},
       {Event::kNodeRestartPrepared, {kPreparing}, {kPreparing}},
       {Event::kDrainBegan, {kLeaving, kStopping}, {kLeaving, kStopping}},
       {Event::kNodeRemovalCancelled,

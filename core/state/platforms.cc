@@ -24,7 +24,7 @@ std::set<std::string_view> platforms_of(const Cluster& cluster) {
 }
 
 bool is_unscheduled(const Node& node) {
-  return model::is_scheduled(node.place()) &&
+  return !model::platform_kind(node.place()).makes_offers &&
          (node.place_status() == PLACE_STATUS_INTENDED || node.place().address().empty());
 }
 

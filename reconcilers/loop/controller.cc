@@ -222,6 +222,9 @@ void Controller::reconcile_dirty(Time now) {
 reconcile::Input Controller::input_of(const state::FleetState& state, const state::Cluster& cluster, bool with_offers,
                                       Time now) const {
   const Capacity capacity = platform_->capacity_for(cluster);
+  const reconcile::OfferSet* offers = with_offers ? platform_->offers_for(cluster) : nullptr;
+  reconcile::Readiness ready;
+  if (with_offers) platform_->add_readiness(cluster, ready);
   return {.cluster = cluster,
           .operation = state.find_operation(cluster.active_operation()),
           .side_operations = state::side_operations_of(state, cluster),
@@ -229,7 +232,7 @@ reconcile::Input Controller::input_of(const state::FleetState& state, const stat
           .fleet = &journal_.state(),
           .observation = polls_.newest(cluster.name()),
           .proxies = companions_.of(cluster.name()),
-          .offers = with_offers ? platform_->offers_for(cluster) : no_offers_,
+          .offers = offers == nullptr ? no_offers_ : *offers,
           .ledger = capacity.ledger,
           .setting_answers = requests_.answers_of(cluster.name()),
           .settings = options_.settings,
@@ -242,7 +245,8 @@ reconcile::Input Controller::input_of(const state::FleetState& state, const stat
           .fleet_proxies = &companions_.all(),
           .copy = copies_.report_of(cluster.name()),
           .lacks_keys = cluster.spec().security() && !ports_.has_keys(state::keys_of(cluster)),
-          .platform_problem = capacity.problem};
+          .platform_problem = capacity.problem,
+          .ready = std::move(ready)};
 }
 
 reconcile::Plan Controller::plan_of(const reconcile::Input& input) const {

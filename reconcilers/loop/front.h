@@ -110,6 +110,8 @@ struct PlatformState {
   std::string problem = {};  ///< in its own or the network's words, which may name addresses
   bool has_snapshot_folder = true;
   std::vector<std::string> reaches = {};  ///< the other platforms that its clusters can move to
+  /// What it would refuse, as sentences, by the last survey; null: there was none.
+  std::shared_ptr<const std::vector<std::string>> refusals = {};
 };
 
 /// Liveness for /readyz and /metrics.
@@ -209,7 +211,13 @@ class Front {
     answer(fail(ErrorCode::kUnavailable, "this controller cannot reach the cluster"));
   }
 
-  /// Calls `done` when the status has a survey of Mesos that is as new as can be had.
+  /// Platform::vet.
+  // NOLINTNEXTLINE(performance-unnecessary-value-param): who overrides it keeps them
+  virtual void vet(std::shared_ptr<const state::Cluster>, std::function<void(std::vector<std::string>)> answer) {
+    answer({});
+  }
+
+  /// Calls `done` when the status has a survey of each platform that is as new as can be had.
   // NOLINTNEXTLINE(performance-unnecessary-value-param): who overrides it keeps it
   virtual void refresh_survey(std::function<void()> done) { done(); }
 

@@ -6,8 +6,9 @@
 //
 // A platform is a state machine without I/O on the controller's thread. Its host feeds it what the outside says.
 //
-// Capacity is a set of offers. Where the controller places nodes (Mesos), each is an agent. Where the platform's own
-// scheduler does, one stands for room without a machine, and a PlaceScheduled tells later where the node landed.
+// The intents are neutral: place, start, stop, grow and release. A platform either makes offers, among which the
+// controller chooses, or says what it is ready for, and tells later by a PlaceScheduled where a node has landed. What
+// else differs between platforms is in model::PlatformKind.
 
 #include <functional>
 #include <memory>
@@ -80,8 +81,10 @@ class Platform {
 
   // ---- Capacity and intents ----
   [[nodiscard]] virtual Capacity capacity_for(const state::Cluster& cluster) const = 0;
-  /// What the cluster may use now. Borrowed until the next call or input.
-  [[nodiscard]] virtual const reconcile::OfferSet& offers_for(const state::Cluster& cluster) const = 0;
+  /// What the cluster may use now; null from a platform that makes no offers. Borrowed until the next call or input.
+  [[nodiscard]] virtual const reconcile::OfferSet* offers_for(const state::Cluster&) const { return nullptr; }
+  /// In place of offers.
+  virtual void add_readiness(const state::Cluster&, reconcile::Readiness&) const {}
   /// Takes the capacity that the intents name, before they are logged. The effect may never be called.
   virtual Effect prepare(const std::string& cluster, const std::vector<event::Event>& intents) = 0;
   /// With the offers `seen` the cluster has nothing more to do. Its nodes may wait for others.
@@ -97,6 +100,11 @@ class Platform {
                                            const std::vector<event::Event>& events) const = 0;
   /// Compares what the log says is reserved with what the platform holds now.
   virtual void compare(std::function<void(Result<reconcile::Ledger>)> answer, Time now) = 0;
+  /// Asks whether it would accept the nodes of a cluster that has this definition, and changes nothing. The answer has
+  /// a sentence for each refusal.
+  using Refusals = std::vector<std::string>;
+  // NOLINTNEXTLINE(performance-unnecessary-value-param): who overrides it keeps it
+  virtual void vet(const state::Cluster&, std::function<void(Refusals)> answer) { answer({}); }
   [[nodiscard]] virtual PlatformStatus status() const = 0;
 };
 

@@ -123,17 +123,20 @@ Capacity Platforms::capacity_for(const state::Cluster& cluster) const {
   return sum;
 }
 
-const reconcile::OfferSet& Platforms::offers_for(const state::Cluster& cluster) const {
-  if (const Platform* sole = sole_platform_of(cluster)) return sole->offers_for(cluster);
-  offers_.clear();
+const reconcile::OfferSet* Platforms::offers_for(const state::Cluster& cluster) const {
+  const bool is_there = mesos_ != nullptr && state::platforms_of(cluster).contains(model::kMesos);
+  return is_there ? mesos_->offers_for(cluster) : nullptr;
+}
+
+void Platforms::add_readiness(const state::Cluster& cluster, reconcile::Readiness& ready) const {
   for (const std::string_view name : state::platforms_of(cluster)) {
-    if (find(name) == nullptr) continue;
-    const reconcile::OfferSet& own = find(name)->offers_for(cluster);
-    for (std::size_t i = 0; i < own.size(); ++i) {
-      if (!own.is_taken(i)) offers_.add(own[i]);
-    }
+    if (const Platform* platform = find(name)) platform->add_readiness(cluster, ready);
   }
-  return offers_;
+}
+
+void Platforms::vet(const state::Cluster& cluster, std::function<void(Refusals)> answer) {
+  Platform* platform = find(model::platform_of(cluster.spec()));
+  platform == nullptr ? answer({}) : platform->vet(cluster, std::move(answer));
 }
 
 Platform::Effect Platforms::prepare(const std::string& name, const std::vector<event::Event>& intents) {

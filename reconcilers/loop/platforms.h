@@ -25,7 +25,8 @@ class Platforms final : public Platform {
   void after_plans(Time now) override;
   [[nodiscard]] std::optional<Time> next() const override;
   [[nodiscard]] Capacity capacity_for(const state::Cluster& cluster) const override;
-  [[nodiscard]] const reconcile::OfferSet& offers_for(const state::Cluster& cluster) const override;
+  [[nodiscard]] const reconcile::OfferSet* offers_for(const state::Cluster& cluster) const override;
+  void add_readiness(const state::Cluster& cluster, reconcile::Readiness& ready) const override;
   Effect prepare(const std::string& cluster, const std::vector<event::Event>& intents) override;
   void planned(const std::string& cluster, const reconcile::OfferSet& seen, Time now) override;
   void forget(const std::string& cluster) override;
@@ -34,6 +35,7 @@ class Platforms final : public Platform {
                                    const std::vector<event::Event>& events) const override;
   /// Of those that answer; an error only if none does.
   void compare(std::function<void(Result<reconcile::Ledger>)> answer, Time now) override;
+  void vet(const state::Cluster& cluster, std::function<void(Refusals)> answer) override;
   /// Connected is what Mesos is, so that a Kubernetes that is away takes nothing from it. Without Mesos: any.
   [[nodiscard]] PlatformStatus status() const override;
 
@@ -46,7 +48,6 @@ class Platforms final : public Platform {
   std::map<std::string, std::unique_ptr<Platform>, std::less<>> all_;
   Platform* mesos_ = nullptr;
   // What is put together from several platforms, for as long as it is borrowed.
-  mutable reconcile::OfferSet offers_;
   mutable std::map<std::string, std::vector<reconcile::LedgerLine>, std::less<>> lines_;  // by cluster
   mutable reconcile::Ledger sums_;
   mutable std::vector<Time> summed_at_;  // of each platform's ledger

@@ -4,6 +4,7 @@
 // back into the controller before it has returned.
 
 #include <functional>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -71,6 +72,12 @@ struct FailedTask {
   std::uint64_t cause_seq = 0;  ///< of the event that told of its end
 };
 
+/// What applications need for a secured cluster.
+struct ClientCredentials {
+  std::string authority;                         ///< certificates, as PEM
+  std::map<std::string, std::string> passwords;  ///< of the published users, by name
+};
+
 enum class Severity : std::uint8_t { kInfo, kWarning, kError };
 /// Writes to the program's log: a snake_case name, and fields. Never a secret.
 using Note = std::function<void(Severity, std::string_view, std::vector<std::pair<std::string, std::string>>)>;
@@ -104,6 +111,7 @@ class Ports {
                                 model::LaunchSpec& /*launch*/) {}
   /// Adds a new certificate for the place to a launch that is about to be sent. Without one the task fails and says so.
   virtual void add_credentials(const std::string& keys, const model::Place& place, model::LaunchSpec& launch) = 0;
+  virtual Result<ClientCredentials> client_credentials(const state::Cluster& /*cluster*/) { return {}; }
   /// False only when the secret store is known to lack them.
   virtual bool has_keys(const std::string& /*keys*/) { return true; }
   /// What came of it comes to Copies::answered. Each index that it deletes passes Copies::permit_drop first.

@@ -7,7 +7,7 @@
 #include "core/model/ids.h"
 #include "core/model/resources.h"
 #include "core/state/fleet_state.h"
-#include "reconcilers/nodes/placement/own_offers.h"
+#include "reconcilers/nodes/placement/usable_place.h"
 #include "reconcilers/nodes/restarts/rollout.h"
 #include "reconcilers/nodes/rules/node_rules.h"
 #include "reconcilers/nodes/rules/operation_rules.h"
@@ -175,9 +175,8 @@ std::vector<model::Figure> figures_of(const Quantities& lacking) {
           figure("lacks_disk_mib", static_cast<std::uint64_t>(lacking.disk_mib))};
 }
 
-void intend(const View& view, Draft& draft, const Node& node, const model::Resources& after, std::size_t index) {
-  const Offer& offer = view.input().offers[index];
-  const Quantities room = room_on(offer, node.place());
+/// Without an offer, the platform finds out whether there is room.
+void intend(const View& view, Draft& draft, const Node& node, const model::Resources& after, const Offer* offer) {
   event::Event event;
   event::PlaceGrowthIntended& payload = *event.mutable_place_growth_intended();
   name(payload, node);
@@ -185,20 +184,28 @@ void intend(const View& view, Draft& draft, const Node& node, const model::Resou
   *payload.mutable_after() = after;
   payload.set_reserve_operation(model::mesos_operation_id(view.cluster().name(), node.name(), "reserve",
                                                           draft.next_seq(), view.input().incarnation));
-  payload.set_offer_id(offer.id);
   for (model::Figure& one : figures_of(lack_of(node.place(), after))) *payload.add_basis() = std::move(one);
-  *payload.add_basis() = figure("offers_cpus_milli", static_cast<std::uint64_t>(room.cpus_milli));
-  *payload.add_basis() = figure("offers_mem_mib", static_cast<std::uint64_t>(room.mem_mib));
-  *payload.add_basis() = figure("offers_disk_mib", static_cast<std::uint64_t>(room.disk_mib));
-  draft.use(index);
+  if (offer != nullptr) {
+    const Quantities room = room_on(*offer, node.place());
+    payload.set_offer_id(offer->id);
+    *payload.add_basis() = figure("offers_cpus_milli", static_cast<std::uint64_t>(room.cpus_milli));
+    *payload.add_basis() = figure("offers_mem_mib", static_cast<std::uint64_t>(room.mem_mib));
+    *payload.add_basis() = figure("offers_disk_mib", static_cast<std::uint64_t>(room.disk_mib));
+  }
   draft.act(action::kGrowPlace, std::move(event));
 }
 
 bool take_room(const View& view, Draft& draft, const Node& node, const model::Resources& after) {
+  if (const std::string& place = node.place().volume_id(); draft.is_ready(place)) {
+    draft.use(place);
+    intend(view, draft, node, after, nullptr);
+    return true;
+  }
   const OfferSet& offers = view.input().offers;
   for (const std::uint32_t i : offers.of_agent(node.place().agent_id())) {
     if (!draft.is_free(i) || !covers(room_on(offers[i], node.place()), lack_of(node.place(), after))) continue;
-    intend(view, draft, node, after, i);
+    draft.use(i);
+    intend(view, draft, node, after, &offers[i]);
     return true;
   }
   return false;
@@ -224,26 +231,26 @@ void look_for_room(const View& view, Draft& draft, const Node& node, const model
 // ---- What was begun ----
 
 /// An offer of the node's agent that shows the volume and all that was added, or, while the task runs, the addition.
-std::optional<OwnOffer> find_addition(const View& view, const Draft& draft, const Node& node) {
-  const auto own = find_own_offer(view, draft, node);
+std::optional<UsablePlace> find_addition(const View& view, const Draft& draft, const Node& node) {
+  const auto own = find_usable_place(view, draft, node);
   if (!own) return std::nullopt;
   Quantities needed = lack_of(node.place(), node.growth().after());
-  if (own->part->has_volume) add(needed, to_quantities(node.place().resources()));
-  return covers(own->part->quantities, needed) ? own : std::nullopt;
+  if (own->has_volume()) add(needed, to_quantities(node.place().resources()));
+  return own->has(needed) ? own : std::nullopt;
 }
 
 /// GROW_VOLUME took effect, and the word of it was lost.
-bool has_grown(const Node& node, const OwnOffer& own) {
+bool has_grown(const Node& node, const UsablePlace& own) {
   const model::Resources& after = node.growth().after();
-  return lack_of(node.place(), after).disk_mib > 0 && own.part->volume_mib >= after.disk_mib();
+  return lack_of(node.place(), after).disk_mib > 0 && own.part != nullptr && own.part->volume_mib >= after.disk_mib();
 }
 
 /// Somebody else took away what was added: offers of the agent do not show it, for too long to be chance.
 bool is_lost(const View& view, Draft& draft, const Node& node) {
   if (draft.wait(Timer::ADDITION, node.name()) < view.settings().growth_patience) return false;
   if (is_stopped(node)) {
-    const auto own = find_own_offer(view, draft, node);
-    return own && own->part->has_volume;
+    const auto own = find_usable_place(view, draft, node);
+    return own && own->has_volume();
   }
   const OfferSet& offers = view.input().offers;
   return std::ranges::any_of(offers.of_agent(node.place().agent_id()),
@@ -261,8 +268,8 @@ void wait_for_addition(const View& view, Draft& draft, const Node& node, const s
 }
 
 void give_back(const View& view, Draft& draft, const Node& node, std::string why) {
-  if (const auto own = find_own_offer(view, draft, node); own && has_grown(node, *own)) {
-    draft.use(own->index);  // no launch in this plan knows of the new size
+  if (const auto own = find_usable_place(view, draft, node); own && has_grown(node, *own)) {
+    own->use(draft);  // no launch in this plan knows of the new size
     return grown(draft, node, node.growth().after());
   }
   const auto own = find_addition(view, draft, node);
@@ -272,9 +279,9 @@ void give_back(const View& view, Draft& draft, const Node& node, std::string why
   name(payload, node);
   payload.set_unreserve_operation(model::mesos_operation_id(view.cluster().name(), node.name(), "unreserve",
                                                             draft.next_seq(), view.input().incarnation));
-  payload.set_offer_id(own->offer->id);
+  payload.set_offer_id(own->offer_id());
   payload.set_why(std::move(why));
-  draft.use(own->index);
+  own->use(draft);
   draft.act(action::kGiveGrowthBack, std::move(event));
 }
 
@@ -282,7 +289,7 @@ void give_back(const View& view, Draft& draft, const Node& node, std::string why
 void give_back_again(const View& view, Draft& draft, const Node& node) {
   const Duration patience = view.settings().growth_patience;
   const Duration held = draft.wait(Timer::RELEASE, node.name());
-  const auto own = find_own_offer(view, draft, node);
+  const auto own = find_usable_place(view, draft, node);
   const bool is_due = held >= patience || (own && has_grown(node, *own));
   draft.hold(rule::kReleaseIsRefused, node.name(),
              {"Mesos did not release the additional reservation of the node on " + node.place().hostname() +
@@ -314,18 +321,18 @@ void stop(const View& view, Draft& draft, const Node& node) {
 void grow_volume(const View& view, Draft& draft, const Node& node) {
   const model::Resources& after = node.growth().after();
   if (lack_of(node.place(), after).disk_mib == 0) return grown(draft, node, after);
-  if (const auto own = find_own_offer(view, draft, node); own && has_grown(node, *own)) {
+  if (const auto own = find_usable_place(view, draft, node); own && has_grown(node, *own)) {
     return grown(draft, node, after);
   }
   const auto own = find_addition(view, draft, node);
-  if (!own || !own->part->has_volume) return wait_for_addition(view, draft, node, "The volume could not grow.");
+  if (!own || !own->has_volume()) return wait_for_addition(view, draft, node, "The volume could not grow.");
   event::Event event;
   event::VolumeGrowthIntended& payload = *event.mutable_volume_growth_intended();
   name(payload, node);
   payload.set_grow_operation(model::mesos_operation_id(view.cluster().name(), node.name(), "grow", draft.next_seq(),
                                                        view.input().incarnation));
-  payload.set_offer_id(own->offer->id);
-  draft.use(own->index);
+  payload.set_offer_id(own->offer_id());
+  own->use(draft);
   draft.act(action::kGrowVolume, std::move(event));
 }
 

@@ -13,7 +13,7 @@
 #include "reconcilers/engines/launch/launch.h"
 #include "reconcilers/nodes/placement/confinement.h"
 #include "reconcilers/nodes/placement/containerizer.h"
-#include "reconcilers/nodes/placement/own_offers.h"
+#include "reconcilers/nodes/placement/usable_place.h"
 #include "reconcilers/nodes/proxies/companions.h"
 #include "reconcilers/nodes/restarts/rehearsal.h"
 #include "reconcilers/nodes/restarts/renewal.h"
@@ -114,8 +114,9 @@ bool starts_before_stop(const View& view, const Node& node) {
 
 /// Nothing, and a hold, when the version can not be rendered.
 std::optional<event::Event> launch_intended(const View& view, Draft& draft, const Node& node,
-                                            std::span<const PlannedPlace> planned, const Offer& offer,
+                                            std::span<const PlannedPlace> planned, const std::string& offer_id,
                                             std::uint64_t seq) {
+  const model::Place& place = *place_of(node, planned);
   model::LaunchInputs inputs =
       starts_before_stop(view, node) ? node.task().inputs() : state::wanted_inputs(view.cluster(), node);
   auto spec = view.is_companion(node) ? render_companion(view, node, inputs, planned)
@@ -129,18 +130,21 @@ std::optional<event::Event> launch_intended(const View& view, Draft& draft, cons
     return std::nullopt;
   }
   if (inputs.secure() && !view.is_companion(node)) inputs.set_renew_at_us(to_us(renewal_due(view)));
-  if (spec->has_container() && !model::is_scheduled(offer.agent_id)) {
-    inputs.set_containerizer(
-        choose_containerizer(view.cluster(), node, *place_of(node, planned), view.settings().isolation));
+  if (spec->has_container() && !model::platform_kind(place).isolates_tasks) {
+    inputs.set_containerizer(choose_containerizer(view.cluster(), node, place, view.settings().isolation));
     spec->mutable_container()->set_containerizer(inputs.containerizer());
   }
+  // Older engines need the controller to order their starts, and a proxy needs it to serve.
+  if (model::platform_kind(place).restarts_tasks && !view.is_companion(node) &&
+      keeps_voting_configuration(inputs.version()))
+    spec->set_may_restart(true);
   event::Event event;
   event::TaskLaunchIntended& payload = *event.mutable_task_launch_intended();
   payload.set_node(node.name());
   payload.set_task_id(model::task_id(view.cluster().name(), node.name(), seq, view.input().incarnation));
-  payload.set_agent_id(offer.agent_id);
+  payload.set_agent_id(place.agent_id());
   *payload.mutable_launch() = std::move(*spec);
-  payload.set_offer_id(offer.id);
+  payload.set_offer_id(offer_id);
   *payload.mutable_inputs() = std::move(inputs);
   confine(view, !view.is_companion(node), payload);
   *payload.add_basis() = figure("attempt", node.attempt() + 1);
@@ -148,7 +152,7 @@ std::optional<event::Event> launch_intended(const View& view, Draft& draft, cons
   return event;
 }
 
-event::Event place_intended(const View& view, PlannedPlace& planned, const Offer& offer, std::uint64_t seq) {
+event::Event place_intended(const View& view, PlannedPlace& planned, std::uint64_t seq) {
   const std::string& cluster = view.cluster().name();
   const std::string& name = planned.node->name();
   const bool is_new = planned.place.volume_id().empty();
@@ -162,7 +166,7 @@ event::Event place_intended(const View& view, PlannedPlace& planned, const Offer
     if (is_new)
       payload.set_create_operation(model::mesos_operation_id(cluster, name, "create", seq, view.input().incarnation));
   }
-  payload.set_offer_id(offer.id);
+  payload.set_offer_id(planned.offer_id);
   for (model::Figure& one : planned.basis) *payload.add_basis() = std::move(one);
   return event;
 }
@@ -172,10 +176,10 @@ void relaunch(const View& view, Draft& draft, const Node& node, std::span<const 
   // It crashed while its next configuration is tried: for that moment it waits.
   if (node.ever_joined() && !is_rehearsed(view, node.group())) return draft.check_soon();
   if (!may_launch(view, draft, {node, planned, starts_before_stop(view, node)})) return;
-  const auto own = find_own_offer(view, draft, node);
+  const auto own = find_usable_place(view, draft, node);
   if (!own || !shows_place(*own, node.place().resources())) return hold_for_own_agent(view, draft, node);
-  if (auto event = launch_intended(view, draft, node, planned, *own->offer, draft.next_seq())) {
-    draft.use(own->index);
+  if (auto event = launch_intended(view, draft, node, planned, own->offer_id(), draft.next_seq())) {
+    own->use(draft);
     draft.act(action::kLaunchNode, std::move(*event));
   }
 }
@@ -202,13 +206,12 @@ bool wants_launch(const View& view, const Node& node) {
 
 void reconcile_launches(const View& view, Draft& draft, std::vector<PlannedPlace> planned) {
   for (PlannedPlace& one : planned) {
-    const Offer& offer = view.input().offers[one.offer];
     const Node& node = *one.node;
     std::vector<event::Event> events;
-    events.push_back(place_intended(view, one, offer, draft.next_seq()));
-    if (!model::is_scheduled(one.place) && !may_have_stale_copies(view, node) &&
+    events.push_back(place_intended(view, one, draft.next_seq()));
+    if (model::platform_kind(one.place).makes_offers && !may_have_stale_copies(view, node) &&
         may_launch(view, draft, {node, planned})) {
-      auto launch = launch_intended(view, draft, node, planned, offer, draft.next_seq() + 1);
+      auto launch = launch_intended(view, draft, node, planned, one.offer_id, draft.next_seq() + 1);
       if (launch) events.push_back(std::move(*launch));
     }
     // Where nothing is reserved there is no place without a task.

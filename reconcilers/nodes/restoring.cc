@@ -5,8 +5,8 @@
 #include <utility>
 
 #include "core/state/kept.h"
-#include "reconcilers/nodes/placement/own_offers.h"
 #include "reconcilers/nodes/placement/placement.h"
+#include "reconcilers/nodes/placement/usable_place.h"
 #include "reconcilers/nodes/stopping/stop.h"
 #include "reconcilers/nodes/volumes/kept.h"
 #include "reconcilers/nodes/volumes/orphans.h"
@@ -22,13 +22,14 @@ using state::Node;
 constexpr Duration kProxyWaits = std::chrono::minutes{1};
 
 /// On any agent: the machine may have come back as another one.
-std::optional<OwnOffer> find_volume(const View& view, const Draft& draft, const model::Kept& kept) {
+std::optional<UsablePlace> find_volume(const View& view, const Draft& draft, const model::Kept& kept) {
+  if (draft.is_ready(kept.name())) return UsablePlace{kept.name()};
   const OfferSet& offers = view.input().offers;
   for (std::size_t i = 0; i < offers.size(); ++i) {
     if (!draft.is_free(i)) continue;
     for (const ReservedPart& part : offers[i].reserved) {
       if (part.place == kept.name() && part.has_volume && !has_more_than_its_volume(part))
-        return OwnOffer{i, &offers[i], &part};
+        return UsablePlace{kept.name(), &offers[i], &part, i};
     }
   }
   return std::nullopt;
@@ -65,16 +66,36 @@ bool has_port(const Offer& offer, std::uint32_t port) {
   return std::ranges::any_of(offer.ports, [&](const PortRange& one) { return one.begin <= port && port <= one.end; });
 }
 
+bool has_room_beside(const UsablePlace& own, const model::Resources& size) {
+  return own.offer == nullptr || (own.offer->unreserved.cpus_milli >= size.cpus_milli() &&
+                                  own.offer->unreserved.mem_mib >= size.mem_mib() && two_ports(*own.offer));
+}
+
+/// Clients know a proxy by its address and port.
+model::Place place_as_before(const View& view, const UsablePlace& own, const model::Place& before,
+                             const model::Resources& size) {
+  if (own.offer == nullptr) {
+    model::Place place = model::unscheduled_place(model::platform_of(before), size);
+    place.set_address(before.address());
+    return place;
+  }
+  model::Place place = place_on(view.cluster(), *own.offer, size, {.mib = own.part->volume_mib});
+  if (has_port(*own.offer, before.http_port()) && has_port(*own.offer, before.transport_port())) {
+    place.set_http_port(before.http_port());
+    place.set_transport_port(before.transport_port());
+  }
+  return place;
+}
+
 std::optional<PlannedPlace> place_on_volume(const View& view, Draft& draft, const Node& node, const model::Kept& kept) {
   const auto own = find_volume(view, draft, kept);
   const model::Resources& size = node.resources();
-  if (!own || own->offer->unreserved.cpus_milli < size.cpus_milli() ||
-      own->offer->unreserved.mem_mib < size.mem_mib() || !two_ports(*own->offer)) {
+  if (!own || !has_room_beside(*own, size)) {
     wait_for_volume(view, draft, node, kept);
     return std::nullopt;
   }
   const model::Place& before = kept.volume();
-  const std::int64_t disk_mib = own->part->volume_mib;
+  const std::int64_t disk_mib = own->part == nullptr ? before.resources().disk_mib() : own->part->volume_mib;
   // A disk that was taken whole may be larger than its node asked for. Any other difference ends by a resize, later.
   if (before.disk_source().type() == kMountDisk ? disk_mib < size.disk_mib() : disk_mib != size.disk_mib()) {
     event::Event event;
@@ -84,17 +105,12 @@ std::optional<PlannedPlace> place_on_volume(const View& view, Draft& draft, cons
     draft.act(action::kResizeNode, std::move(event));
     return std::nullopt;
   }
-  model::Place place = place_on(view.cluster(), *own->offer, size, {.mib = disk_mib});
+  model::Place place = place_as_before(view, *own, before, size);
   place.set_volume_id(kept.name());
   if (before.has_disk_source()) *place.mutable_disk_source() = before.disk_source();
   if (before.has_outdated()) *place.mutable_outdated() = before.outdated();
-  // Clients know a proxy by its port.
-  if (has_port(*own->offer, before.http_port()) && has_port(*own->offer, before.transport_port())) {
-    place.set_http_port(before.http_port());
-    place.set_transport_port(before.transport_port());
-  }
-  draft.use(own->index);
-  return PlannedPlace{&node, std::move(place), own->index, {figure("kept_volume", kept.name())}};
+  own->use(draft);
+  return PlannedPlace{&node, std::move(place), own->offer_id(), {figure("kept_volume", kept.name())}};
 }
 
 }  // namespace

@@ -1,8 +1,9 @@
 #pragma once
 // Draft: a plan while it is being made. It hands out the seq that the next event will get and keeps
-// each offer from being used twice. Lives within one call of `reconcile`.
+// each offer and place from being used twice. Lives within one call of `reconcile`.
 
 #include <initializer_list>
+#include <set>
 #include <string>
 #include <string_view>
 #include <unordered_map>
@@ -58,6 +59,11 @@ class Draft {
   /// Those that this plan uses.
   [[nodiscard]] const std::vector<std::size_t>& used() const { return used_; }
   void use(std::size_t offer);
+  /// The same for a place on a platform that makes no offers.
+  [[nodiscard]] bool is_ready(const std::string& place) const {
+    return input_.ready.places.contains(place) && !used_places_.contains(place);
+  }
+  void use(const std::string& place) { used_places_.insert(place); }
 
   /// What is to be performed once more, so far.
   [[nodiscard]] const std::vector<event::Event>& repeats() const { return plan_.repeats; }
@@ -82,6 +88,7 @@ class Draft {
   std::uint64_t next_seq_;
   std::vector<std::size_t> used_;
   std::vector<bool> is_used_;  // empty until one is
+  std::set<std::string> used_places_;
 };
 
 }  // namespace esaas::reconcile

@@ -16,6 +16,7 @@
 #include "reconcilers/plan/offers/claims.h"
 #include "reconcilers/plan/offers/offer_set.h"
 #include "reconcilers/plan/proxy_observation.h"
+#include "reconcilers/plan/readiness.h"
 #include "reconcilers/plan/setting_answer.h"
 #include "reconcilers/plan/settings.h"
 
@@ -47,6 +48,7 @@ struct Input {
   bool lacks_keys = false;                      ///< it has security on, and the secret store has no authority for it
   /// Why a scheduled platform of the cluster can do nothing for it now, as a sentence; empty: it can.
   std::string_view platform_problem = {};
+  Readiness ready = {};
 };
 
 }  // namespace esaas::reconcile

@@ -27,7 +27,7 @@ bool tells_of_refusal(const View& view, const std::string& refusal, Time again) 
 
 void wait_for_mesos_answer(const View& view, Draft& draft, const state::Node& node, const std::string& operation) {
   draft.check_soon();
-  if (model::is_scheduled(node.place())) return;  // volumes/scheduled.h quotes the platform
+  if (!model::platform_kind(node.place()).makes_offers) return;  // volumes/scheduled.h quotes the platform
   if (!is_stopped(node) || view.now() < last_progress(view, node) + kUsualAnswer) return;
   draft.hold(rule::kWaitsForMesosAnswer, node.name(),
              {"Mesos has not confirmed an operation on the node's resources on " + node.place().hostname() +

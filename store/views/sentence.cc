@@ -276,8 +276,7 @@ std::string say(const event::OrphanReleased& e) {
   return "Volume " + e.volume_id() + ", which had no owner, is released.";
 }
 std::string say(const event::MesosOperationChanged& e) {
-  return (model::is_scheduled(e.agent_id()) ? "Kubernetes reports that " : "Mesos reports that ") +
-         e.mesos_operation() + " is " +
+  return std::string(model::platform_kind_at(e.agent_id()).title) + " reports that " + e.mesos_operation() + " is " +
          lower_name(model::MesosOperationState_Name(e.state()), "MESOS_OPERATION_STATE_") + because(e.message());
 }
 std::string say(const event::OrphanReleaseIntended& e) {
@@ -379,7 +378,7 @@ std::string say(const event::BudgetSet& e) {
   return "The budget of tenant " + e.tenant() + (e.has_after() ? " was set" : " was removed") + because(e.reason());
 }
 std::string say(const event::InstallationTakenOver& e) {
-  return "The Mesos resources of installation " + e.installation() + " were taken over" + because(e.reason());
+  return "The resources of installation " + e.installation() + " were taken over" + because(e.reason());
 }
 std::string say(const event::TenantDeleted& e) { return "Tenant " + e.name() + " was deleted" + because(e.reason()); }
 std::string say(const event::EvacuationBegan& e) {

@@ -55,27 +55,27 @@ std::string exit_reason(const event::TaskStatusChanged& status) {
     return "it was killed with SIGKILL, by a person or by the kernel for lack of memory";
   if (message.ends_with("signal Terminated") || message.ends_with("status 143")) return "it was stopped with SIGTERM";
   if (message.starts_with("Command ")) return "it" + message.substr(message.find(' '));
-  return message.empty() ? "Mesos gave no reason" : message.substr(0, message.find_last_not_of(".\n") + 1);
+  return message.empty() ? std::string(model::platform_kind_at(status.agent_id()).title) + " gave no reason"
+                         : message.substr(0, message.find_last_not_of(".\n") + 1);
 }
 
 Entry of_status(const event::TaskStatusChanged& status) {
   const auto crash = [&](std::string_view severity, const std::string& what) {
     return TimelineEntry{"crash", severity, "Node " + status.node() + what, status.node(), status.task_id()};
   };
-  const bool is_pod = model::is_scheduled(status.agent_id());
+  const std::string platform(model::platform_kind_at(status.agent_id()).title);
+  if (status.has_restarts()) return crash(kCritical, " crashed, and " + platform + " has started it again.");
   if (status.reason() == "REASON_CONTAINER_PREEMPTED")
     return crash(kWarning, " was stopped: Mesos took back the resources that it had lent.");
   switch (status.state()) {
     case model::TASK_STATE_FAILED:
     case model::TASK_STATE_FINISHED: return crash(kCritical, " crashed: " + exit_reason(status) + ".");
     case model::TASK_STATE_KILLED:
-      return crash(kWarning, is_pod ? " was stopped through Kubernetes, not by the controller."
-                                    : " was stopped through Mesos, not by the controller.");
+      return crash(kWarning, " was stopped through " + platform + ", not by the controller.");
     case model::TASK_STATE_ERROR:
     case model::TASK_STATE_DROPPED: return crash(kWarning, " could not be started: " + exit_reason(status) + ".");
     case model::TASK_STATE_UNREACHABLE:
-      return crash(kCritical, is_pod ? " is unreachable: its kubelet does not report."
-                                     : " is unreachable: Mesos lost contact with its agent.");
+      return crash(kCritical, " is unreachable: " + platform + " lost contact with its agent.");
     case model::TASK_STATE_LOST:
     case model::TASK_STATE_GONE:
     case model::TASK_STATE_GONE_BY_OPERATOR:

@@ -102,7 +102,7 @@ TEST_F(CapacityRoutes, WithoutAMasterADryRunSaysThatItDoesNotKnow) {
   api_.front.books.reset();
   const auto fit = ask("POST", "/v1/clusters?dry_run=true", create_body("new")).at("fit");
   EXPECT_EQ(boost::json::serialize(fit),
-            R"({"text":"It is not known whether it fits: the Mesos master does not answer."})");
+            R"({"text":"It is not known whether it fits: the platform does not answer."})");
   EXPECT_EQ(client_->request("GET", "/v1/capacity").status, 503U);
 }
 

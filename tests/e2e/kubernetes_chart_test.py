@@ -49,14 +49,17 @@ def check_house_rules(release):
 
 
 def lose_claim(release):
-    """Its volume stays, and the next Pod restores the newest backup."""
+    """Its volume stays, and the next Pod restores the newest backup once a person agrees."""
     def policies():
         volumes = (one["spec"] for one in release.lab.api.items("/api/v1/persistentvolumes"))
         return [one["persistentVolumeReclaimPolicy"] for one in volumes if one["claimRef"]["namespace"] == "search"]
     assert policies() == ["Retain"] * 2, policies()
     release.esaas("backup", "create", "--secrets", "--wait")
     release.kubectl("delete", "pvc", "data-one-0", "--wait=false")
-    delete_pod(release, "pod/one-0")
+    release.kubectl("delete", "pod/one-0")
+    wait_until(lambda: "touch /tmp/restore" in release.kubectl("logs", "one-0", check=False).stdout, "it asks", 120)
+    release.kubectl("exec", "one-0", "--", "touch", "/tmp/restore")
+    release.wait_ready()
     check_no_restart(release)
     wait_until(lambda: policies() == ["Retain"] * 3, "the new volume is retained too", 60)
 

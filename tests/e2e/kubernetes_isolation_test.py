@@ -1,5 +1,5 @@
 """On one machine of a real Kubernetes, a companion of tenant a reaches no file, process or credential of b or of the controller, and
-a's token neither sees nor moves b's cluster. The lab enforces no network policy, so connections are not tried."""
+a's token neither sees nor moves b's cluster. Network policies keep other namespaces from a's nodes, and not from its proxies."""
 
 import os
 import sys
@@ -23,6 +23,20 @@ def try_files_and_processes(esaas, lab, ant):
     assert outcomes == {**dict.fromkeys(attempts, "failed"), "read:/launch/start": "worked"}, outcomes
 
 
+def try_connections(esaas, lab, bee):
+    bee.do("proxy set", "--count", "1")
+    nodes = esaas.nodes("bee")
+
+    def reaches(source, target):
+        cluster, namespace = source, f"esaas-{source[0]}"
+        pod = esaas.pods(cluster, namespace)["data-0"]["metadata"]["name"]
+        return lab.kubectl(f"--namespace={namespace}", "exec", pod, "--", "curl", "--silent", "--max-time", "3", f"http://{target}/",
+                           check=False).returncode == 0
+    node = nodes["data-0"]["place"]["address"] + ":9200"
+    esaas.wait("its Service answers another tenant", lambda: reaches("ant", "bee.esaas-b.svc:9200"))
+    assert (reaches("bee", node), reaches("ant", node)) == (True, False)
+
+
 def try_requests(esaas):
     token = esaas.root / "token-of-a"
     esaas.run("token", "issue", "admin", "--tenant", "a", "--out", token)
@@ -41,7 +55,7 @@ def keep_the_firewall_of_agents(esaas):
 
 
 def main():
-    with kubernetes(["2.3.3"], machines=1) as lab:
+    with kubernetes(["2.3.3"], machines=1, enforces_policies=True) as lab:
         esaas = KubernetesInstallation(sys.argv[1], lab)
         try:
             offer_probing_companion(esaas)
@@ -51,6 +65,7 @@ def main():
                 esaas.run("tenant", "create", name[0])
                 cluster.create_of(esaas.version, 1, tenant=name[0])
             try_files_and_processes(esaas, lab, clusters["ant"])
+            try_connections(esaas, lab, clusters["bee"])
             try_requests(esaas)
             keep_the_firewall_of_agents(esaas)
         finally:

@@ -77,7 +77,7 @@ def machine_status(lab, machine):
 
 
 def main():
-    with kubernetes(VERSIONS, shared=SHARED) as lab:
+    with kubernetes(VERSIONS, shared=SHARED, enforces_policies=True) as lab:
         release = Release(lab, "one", {"config": "".join(map(engine_table, VERSIONS))})
         release.wait_answering()
         release.esaas("tenant", "create", "shop")

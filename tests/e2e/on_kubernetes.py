@@ -11,8 +11,9 @@ from installation import TOP, Installation, elasticsearch_archive, fetched_tool,
 sys.path.insert(0, str(TOP / "tests/lab/kubernetes"))
 from kubernetes_lab import ADDRESS, IMAGE, NETWORK, KubernetesLab, Refused, Unavailable, enter_own_network  # noqa: E402
 from mesos_lab import AgentSpec, MesosLab  # noqa: E402
+from pod_image import BARE_IMAGE  # noqa: E402
 
-__all__ = ["ADDRESS", "IMAGE", "NETWORK", "KubernetesLab", "Refused"]
+__all__ = ["ADDRESS", "BARE_IMAGE", "IMAGE", "NETWORK", "KubernetesLab", "Refused"]
 
 NAMESPACE = "esaas-shop"
 PODS = f"/api/v1/namespaces/{NAMESPACE}/pods"
@@ -49,18 +50,19 @@ class KubernetesInstallation(Installation):
 
 
 @contextlib.contextmanager
-def kubernetes(versions, machines=3, with_mesos=False, shared=None, images=()):
+def kubernetes(versions, machines=3, with_mesos=False, shared=None, images=(), enforces_policies=False):
     """The lab, whose Pods can read the archives and the Java of these engines."""
     archives = [elasticsearch_archive(version) for version in versions]
     archives += [fetched_tool("plugin", version) for version in versions if version == engines.HAS_SECURITY_PLUGIN]
     archives += [home for home in map(java_home, versions) if not home.startswith("/usr/")]
     if with_mesos:
         fetched_tool("mesos")
+    policies = fetched_tool("policies") if enforces_policies else None
     try:
         enter_own_network()
     except Unavailable as reason:
         skip(reason)
-    with KubernetesLab(machines, {**{Path(one): Path(one) for one in archives}, **(shared or {})}, images) as lab:
+    with KubernetesLab(machines, {**{Path(one): Path(one) for one in archives}, **(shared or {})}, images, policies) as lab:
         yield lab
 
 

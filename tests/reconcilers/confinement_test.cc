@@ -5,7 +5,7 @@
 
 #include "reconcilers/engines/launch/launch.h"
 #include "reconcilers/nodes/placement/confinement.h"
-#include "reconcilers/nodes/placement/own_offers.h"
+#include "reconcilers/nodes/placement/usable_place.h"
 #include "tests/reconcilers/scene.h"
 
 namespace esaas::test {

@@ -22,7 +22,7 @@ std::string lack_of(const state::Cluster& cluster) {
     if (node.removing() && !is_kept) return node.name() + " is still leaving";
     const model::NodeGroup* group = state::find_group(cluster.spec(), node.group());
     const bool is_transient = !state::is_master_eligible(*group) && !state::holds_data(*group) &&
-                              !state::is_proxy(*group) && !model::is_scheduled(node.place());
+                              !state::is_proxy(*group) && model::platform_kind(node.place()).makes_offers;
     const auto resting = is_transient ? state::PLACE_STATUS_NONE : state::PLACE_STATUS_RESERVED;
     const auto running = is_transient ? state::PLACE_STATUS_TRANSIENT : state::PLACE_STATUS_RESERVED;
     const bool runs = state::shall_run(cluster, node);

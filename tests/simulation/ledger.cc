@@ -95,15 +95,16 @@ void Ledger::check_version(const event::Event& event) {
 /// Where a node goes is where its group's constraints let it be, as the durable log tells it.
 void Ledger::check_place(const event::Event& event) {
   const state::Cluster* cluster = state_.find_cluster(event.cluster());
-  if (cluster == nullptr || model::is_scheduled(event.place_intended().place())) return;
+  if (cluster == nullptr || !model::platform_kind(event.place_intended().place()).makes_offers) return;
   // Exporters and indexers may share an agent with anything, and a restored volume is where it is.
   const state::Node* node = state::find_node(*cluster, event.place_intended().node());
   if (node != nullptr && (has_kind(*cluster, *node) || node->has_kept_volume())) return;
   state::Cluster others = *cluster;
   auto& nodes = *others.mutable_nodes();
-  nodes.erase(std::remove_if(
-                  nodes.begin(), nodes.end(),
-                  [&](const state::Node& one) { return has_kind(*cluster, one) || model::is_scheduled(one.place()); }),
+  nodes.erase(std::remove_if(nodes.begin(), nodes.end(),
+                             [&](const state::Node& one) {
+                               return has_kind(*cluster, one) || !model::platform_kind(one.place()).makes_offers;
+                             }),
               nodes.end());
   const std::string broken = test::broken_by(others, event.place_intended());
   if (!broken.empty()) {
@@ -121,7 +122,7 @@ void Ledger::remember_kill(const event::Event& event) {
   const state::Node* named =
       cluster == nullptr ? nullptr : state::find_node(*cluster, event.task_kill_intended().node());
   const bool is_given_up = node == nullptr || model::is_terminal(node->task().state());
-  if (is_given_up && named != nullptr && !named->removing() && model::is_scheduled(named->place()))
+  if (is_given_up && named != nullptr && !named->removing() && !model::platform_kind(named->place()).makes_offers)
     restarts_.insert(task_id);
   if (node == nullptr || node->removing()) return;
   const bool stops_all = cluster->phase() == state::CLUSTER_PHASE_SUSPENDED || cluster->has_full_restart();

@@ -27,6 +27,10 @@ BANNED_CALLS = [
      ["api/cli/session.cc", "api/config/load.cc", "api/serve/begin_anew.cc"]),
     (r"(\.|->)major\b", "differences between engines are rows of core/model/capabilities.h",
      ["core/model/engine.cc", "core/model/upgrade_path.cc", "core/model/version.cc"]),
+    # These route to a platform by its name, or report on the connection to Mesos.
+    (r"[=!]= model::kMesos\b|\.has_platform\(", "differences between platforms are members of model::PlatformKind",
+     ["api/config/kubernetes.cc", "core/definition/definition.cc", "core/model/platforms.h", "reconcilers/fleet/reports/conditions.cc",
+      "reconcilers/runtime/host/platform_connections.cc"]),
     (r"\bstrtok\b|\bsprintf\b|\bgets\b", "not bounded or not thread-safe", []),
     (r"\bstd::regex\b", "RE2 has bounds, std::regex recurses on its input", []),
     # One of each mechanism.

@@ -1,7 +1,9 @@
 """Steps that break something on Kubernetes, in place of those for Mesos."""
 
+import contextlib
+
 from faults import CRASH, may_stop_a_node
-from on_kubernetes import NAMESPACE
+from on_kubernetes import NAMESPACE, PODS, Refused
 from world import data_nodes, need, pick
 
 
@@ -37,6 +39,13 @@ def some_machine(world, service, dice, fault):
     return machine
 
 
+def evict_pods(world, machine):
+    for pod in world.kubernetes.api.items(f"{PODS}?fieldSelector=spec.nodeName={machine.name}"):
+        name = pod["metadata"]["name"]
+        with contextlib.suppress(Refused):
+            world.kubernetes.api.call("POST", f"{PODS}/{name}/eviction", {"apiVersion": "policy/v1", "kind": "Eviction", "metadata": {"name": name}})
+
+
 def cordon(world, service, dice):
     machine = some_machine(world, service, dice, "cordon")
 
@@ -44,6 +53,9 @@ def cordon(world, service, dice):
         need(not world.is_faulty("api server"))
         world.kubernetes.kubectl("uncordon", machine.name)
     world.kubernetes.kubectl("cordon", machine.name)
+    if dice.random() < 0.7:  # as a drain does: the budgets decide
+        world.journal.note("  its Pods are asked to leave")
+        evict_pods(world, machine)
     world.begin_fault(f"cordon {machine.name}", uncordon, dice.randrange(3, 30))
 
 

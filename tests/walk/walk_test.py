@@ -44,6 +44,7 @@ def parse_options():
     parser.add_argument("--without", nargs="+", default=[], metavar="STEP", help="leave out steps whose names begin so")
     parser.add_argument("--first-agent-address", default="127.0.71.11")
     parser.add_argument("--kubernetes", action="store_true", help="in place of Mesos")
+    parser.add_argument("--machines", type=int, default=AGENTS, help="with --kubernetes; with 3 none is spare")
     parser.add_argument("--moves", action="store_true", help="with --kubernetes: a Mesos beside it, and moves between the two")
     parser.add_argument("--go-on", action="store_true", help="after a loss of documents, walk on and fail in the end")
     parser.add_argument("--stay", action="store_true", help="after a failure, leave everything running until SIGTERM")
@@ -172,7 +173,7 @@ def run(world, options):
 
 def walk_on_kubernetes(options, journal):
     with contextlib.ExitStack() as stack:
-        lab = stack.enter_context(on_kubernetes.kubernetes(options.engines, AGENTS, options.moves))
+        lab = stack.enter_context(on_kubernetes.kubernetes(options.engines, options.machines, options.moves))
         mesos = stack.enter_context(on_kubernetes.mesos_beside(lab, AGENTS)) if options.moves else None
         esaas = on_kubernetes.KubernetesInstallation(options.program, lab, mesos and mesos.master.endpoint, mesos and {"reaches": ["mesos"]},
                                                      version=options.engines[0], other_versions=options.engines[1:])

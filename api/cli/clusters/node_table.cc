@@ -19,7 +19,9 @@ std::string status_of(const boost::json::object& node) {
 }
 
 /// A Pod's machine is no address of it.
-bool is_pod(const boost::json::object& node) { return model::is_scheduled(cell(node, "place.agent_id")); }
+bool is_pod(const boost::json::object& node) {
+  return model::platform_kind_at(cell(node, "place.agent_id")).isolates_tasks;
+}
 
 }  // namespace
 

@@ -72,6 +72,8 @@ void add_security_commands(CLI::App& cluster, Session& session, Action& action) 
   set.item("user", "The user's name");
   set.text("--role", "role", "reader, writer or admin");
   set.text("--password-file", "file", "File with the password in its first line; - for standard input");
+  set.flag("--publish,!--no-publish", "publish",
+           "Put its password into the cluster's Secret on Kubernetes; a new user needs no file");
   PatchCommand(user, session, action, "remove", "Remove a user", remove_user).item("user", "The user's name");
 }
 

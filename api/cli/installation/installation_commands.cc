@@ -17,7 +17,7 @@ struct TakeOverOptions {
   ChangeOptions change;
 };
 
-/// What it has left in Mesos, as the ledger has it; without `confirm` nothing else happens.
+/// What it has left, as the ledger has it; without `confirm` nothing else happens.
 int take_over(const Session& session, const TakeOverOptions& options) {
   if (!options.confirm) {
     const auto lines =
@@ -60,7 +60,7 @@ void add_installation_commands(CLI::App& app, Session& session, Action& action) 
   auto* installation =
       app.add_subcommand("installation", "Show this installation's name, or take over another installation's volumes");
   installation->require_subcommand(1);
-  installation->add_subcommand("show", "Show the installation's name, which is part of each id in Mesos")
+  installation->add_subcommand("show", "Show the installation's name, which is part of the id of each task and volume")
       ->callback([&session, &action] {
         action = [&session] {
           return session.print_object("/v1/installation",

@@ -171,9 +171,9 @@ void add_ledger(CLI::App& app, Session& session, Action& action) {
                                  {"AGENT", "agent_id", Shown::kInPipe},
                                  {"STATUS", "status"},
                                  {"MEM", "ours.mem_mib"},
-                                 {"MEM (MESOS)", "theirs.mem_mib"},
+                                 {"MEM (PLATFORM)", "theirs.mem_mib"},
                                  {"DISK", "ours.disk_mib"},
-                                 {"DISK (MESOS)", "theirs.disk_mib"},
+                                 {"DISK (PLATFORM)", "theirs.disk_mib"},
                                  {"WHY", "why"}});
     };
   });

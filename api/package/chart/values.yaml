@@ -38,8 +38,8 @@ volume:
   size: 20Gi
   storageClass: ""
 
-# A second volume with backups of the log and its secrets, for a single controller. A controller whose own volume is empty restores the
-# newest. It is on for new releases, unless config has a table [backup]; set enabled to true or false to decide.
+# A second volume with backups of the log and its secrets, for a single controller. A controller whose own volume is empty offers to
+# restore the newest. It is on for new releases, unless config has a table [backup]; set enabled to true or false to decide.
 backup:
   size: 20Gi
   storageClass: ""

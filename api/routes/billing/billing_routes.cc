@@ -177,7 +177,7 @@ Result<void> check_use_is_known(const Call& call, const model::Invoice& invoice)
   const Time end = invoice.ends_at_us() == 0 ? month.end() : from_us(invoice.ends_at_us());
   if (end <= *known) return {};
   return fail(ErrorCode::kUnavailable,
-              "still waiting for Mesos to report which tasks ended while no controller ran, since " +
+              "still waiting for the platform to report which tasks ended while no controller ran, since " +
                   to_rfc3339(*known) + ": try again when it is connected",
               "month", "use_is_known");
 }

@@ -16,6 +16,7 @@
 #include "core/definition/merging.h"
 #include "reconcilers/companions/haproxy/runtime.h"
 #include "reconcilers/runtime/tls/bcrypt.h"
+#include "store/secrets/user_secret.h"
 
 namespace esaas::api {
 namespace {
@@ -49,7 +50,12 @@ void drop_known_passwords(json::value* users, const auto& known_users, const sto
     const std::string password(user == all.end() ? "" : string_at(*user, {"password"}));
     if (password.empty() || password.contains('\0')) continue;
     const auto hash = secrets->get(known.secret_id(), known.secret_version());
-    if (hash && matches(known.name(), password, *hash)) user->get_object().erase("password");
+    if (!hash) continue;
+    const store::UserSecret secret = store::read_user_secret(*hash);
+    if constexpr (requires { known.publish(); }) {
+      if (is_true(*user, {"publish"}) && !known.publish()) continue;  // it has to be stored now
+    }
+    if (matches(known.name(), password, secret.hash)) user->get_object().erase("password");
   }
 }
 
@@ -101,7 +107,7 @@ Result<void> read_users(const DefinitionRequest& request, const json::array& use
     ESAAS_TRY(user, within(path, read_user(std::move(body), *request.cluster, name, password)));
     if (password.empty()) continue;
     ESAAS_TRY(const std::uint32_t version,
-              kept == nullptr ? 0U : keep_user_password(request.secrets, user.secret_id(), password, *kept));
+              kept == nullptr ? 0U : keep_user_password(request.secrets, user, password, *kept));
     user.set_secret_version(version);
   }
   return {};
@@ -153,7 +159,12 @@ Result<DefinitionPlan> plan_definition(const DefinitionRequest& request, store::
   definition::add_defaults(plan.listed, in_force);
   // A patch that names a password sets it, which also puts back one that was changed in the engine.
   if (kept != nullptr && request.form != Form::kMergePatch) drop_known_passwords(plan.listed, now, request.secrets);
+  const auto gets_random_password = [&](const json::value& user) {
+    return is_true(user, {"publish"}) &&
+           std::ranges::count(now.users(), string_at(user, {"name"}), &model::ClusterUser::name) == 0;
+  };
   plan.has_passwords = has_password(array_at(plan.listed, {"users"})) ||
+                       std::ranges::any_of(array_at(plan.listed, {"users"}), gets_random_password) ||
                        has_password(array_at(plan.listed, {"proxies", "access", "users"}));
   const auto compare = [&]() -> Result<void> {
     ESAAS_TRY(model::Definition wanted, read_definition(request, plan.listed, kept));

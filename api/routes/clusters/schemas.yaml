@@ -135,6 +135,7 @@ definition:
         properties:
           role: {type: string, enum: [reader, writer, admin]}
           password: {type: string, writeOnly: true}
+          publish: {type: boolean}
     windows: {$ref: '#/components/schemas/asked.Windows'}
     companions: {oneOf: [{type: object, additionalProperties: {$ref: '#/components/schemas/defined_companion'}}, {type: array, items: {$ref: '#/components/schemas/defined_companion'}}]}
     autoscaling: {type: object, additionalProperties: {$ref: '#/components/schemas/asked.Autoscaling'}}
@@ -338,7 +339,8 @@ put_user:
   additionalProperties: false
   properties:
     role: {type: string, enum: [reader, writer, admin], description: Required for a new user}
-    password: {type: string, minLength: 8, maxLength: 72, description: Printable ASCII; required for a new user}
+    password: {type: string, minLength: 8, maxLength: 72, description: Printable ASCII; required for a new user that is not published}
+    publish: {type: boolean, description: "Its password is put into the cluster's Secret on Kubernetes. A new user without one gets a random one"}
     reason: {type: string, maxLength: 500}
 limit_copy:
   type: object
@@ -368,6 +370,7 @@ cluster_security:
         properties:
           name: {type: string}
           role: {type: string, enum: [reader, writer, admin]}
+          publish: {type: boolean, description: "Its password is in the cluster's Secret on Kubernetes"}
 known_setting:
   type: object
   required: [key, value]

@@ -20,8 +20,11 @@ Result<http::Response> get_security(Call& call) {
   ESAAS_CHECK(Query(call.target).done());
   ESAAS_TRY(const auto cluster, find_cluster(call, call.parameters[0]));
   json::array users;
-  for (const model::ClusterUser& user : cluster->users().items())
-    users.push_back(json::object{{"name", user.name()}, {"role", esaas::to_json(user)["role"]}});
+  for (const model::ClusterUser& user : cluster->users().items()) {
+    json::object& item =
+        users.emplace_back(json::object{{"name", user.name()}, {"role", esaas::to_json(user)["role"]}}).as_object();
+    if (user.publish()) item["publish"] = true;
+  }
   json::object object{{"enabled", cluster->spec().security()}, {"users", std::move(users)}};
   if (cluster->spec().security() && call.foundation.secrets != nullptr) {
     const auto trusted = store::trusted_authorities(*call.foundation.secrets, state::keys_of(*cluster));
@@ -43,8 +46,9 @@ Answer set_user(Call& call) {
   if (password.empty() && !options.if_match) options.if_match = cluster->revision();
   const auto kept = std::make_shared<store::SecretReferences>();
   if (!password.empty() && !options.dry_run) {
-    std::function<Result<std::uint32_t>()> keep = [secrets = call.foundation.secrets, id = user.secret_id(), password,
-                                                   kept] { return keep_user_password(secrets, id, password, *kept); };
+    std::function<Result<std::uint32_t>()> keep = [secrets = call.foundation.secrets, user = user, password, kept] {
+      return keep_user_password(secrets, user, password, *kept);
+    };
     const auto version = co_await call.foundation.reads.run<std::uint32_t>(call.exchange, std::move(keep));
     if (!version) co_return std::unexpected(version.error());
     user.set_secret_version(*version);

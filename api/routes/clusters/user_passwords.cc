@@ -2,11 +2,13 @@
 
 #include <algorithm>
 
+#include "api/auth/token.h"
 #include "api/routes/body.h"
 #include "core/base/hash.h"
 #include "core/base/proto_json.h"
 #include "core/state/security.h"
 #include "reconcilers/runtime/tls/bcrypt.h"
+#include "store/secrets/user_secret.h"
 
 namespace esaas::api {
 
@@ -25,7 +27,19 @@ Result<model::ClusterUser> read_user(json::object body, const state::Cluster& cl
     user.set_role(given.role());
     body.erase("role");
   }
-  ESAAS_CHECK(refuse_rest(body, "password, role"));
+  if (const json::value* publish = body.if_contains("publish")) {
+    if (!publish->is_bool())
+      return fail(ErrorCode::kInvalidArgument, "publish: must be true or false", "publish", "type");
+    publish->get_bool() ? user.set_publish(true) : user.clear_publish();
+    body.erase("publish");
+  }
+  ESAAS_CHECK(refuse_rest(body, "password, role, publish"));
+  if (user.publish() && password.empty()) {
+    if (known == nullptr) password = auth::random_secret();
+    if (known != nullptr && !known->publish())
+      return fail(ErrorCode::kInvalidArgument,
+                  "password: is required to publish a user, because only its hash is stored", "password", "required");
+  }
   if (!sets_password) return user;
   if (password.empty() && known == nullptr)
     return fail(ErrorCode::kInvalidArgument, "password: is required for a new user", "password", "required");
@@ -39,12 +53,13 @@ Result<model::ClusterUser> read_user(json::object body, const state::Cluster& cl
   return user;
 }
 
-Result<std::uint32_t> keep_user_password(store::SecretStore* secrets, const std::string& secret_id,
+Result<std::uint32_t> keep_user_password(store::SecretStore* secrets, const model::ClusterUser& user,
                                          const std::string& password, store::SecretReferences& kept) {
   if (secrets == nullptr) return fail(ErrorCode::kUnavailable, "no secret store is available");
   ESAAS_TRY(const std::string hash, tls::bcrypt(password));
-  ESAAS_TRY(const std::uint32_t version, secrets->put(secret_id, hash));
-  kept.emplace(secret_id, version);
+  ESAAS_TRY(const std::uint32_t version,
+            secrets->put(user.secret_id(), text_of(store::UserSecret{hash, user.publish() ? password : ""})));
+  kept.emplace(user.secret_id(), version);
   return version;
 }
 

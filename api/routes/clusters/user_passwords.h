@@ -16,8 +16,9 @@ namespace esaas::api {
 Result<model::ClusterUser> read_user(boost::json::object body, const state::Cluster& cluster, const std::string& name,
                                      std::string& password);
 
-/// Stores the password's hash under the user's secret id, and adds it to `kept`. Slow, and may wait for the disk.
-Result<std::uint32_t> keep_user_password(store::SecretStore* secrets, const std::string& secret_id,
+/// Stores the password's hash, and the password of a published user, under its secret id, and adds it to `kept`. Slow,
+/// and may wait for the disk.
+Result<std::uint32_t> keep_user_password(store::SecretStore* secrets, const model::ClusterUser& user,
                                          const std::string& password, store::SecretReferences& kept);
 
 }  // namespace esaas::api

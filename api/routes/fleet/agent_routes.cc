@@ -254,7 +254,8 @@ Answer declare_agent_lost(Call& call) {
   std::function<void(std::function<void(Ledger)>)> start =
       [&front = call.foundation.front](std::function<void(Ledger)> answer) { front.ledger(std::move(answer)); };
   const auto ledger = co_await call.exchange->ask<Ledger>(std::move(start), call.foundation.limits.answer_timeout);
-  if (!ledger) co_return fail(ErrorCode::kDeadlineExceeded, "the master did not answer in time", "", "answer_timeout");
+  if (!ledger)
+    co_return fail(ErrorCode::kDeadlineExceeded, "the platform did not answer in time", "", "answer_timeout");
   if (!*ledger) co_return std::unexpected(ledger->error());
   command::DeclareLost command;
   command.agent = call.parameters[0];

@@ -80,7 +80,8 @@ Answer get_ledger(Call& call) {
   std::function<void(std::function<void(Ledger)>)> start =
       [&front = call.foundation.front](std::function<void(Ledger)> answer) { front.ledger(std::move(answer)); };
   auto answer = co_await call.exchange->ask<Ledger>(std::move(start), call.foundation.limits.answer_timeout);
-  if (!answer) co_return fail(ErrorCode::kDeadlineExceeded, "the master did not answer in time", "", "answer_timeout");
+  if (!answer)
+    co_return fail(ErrorCode::kDeadlineExceeded, "the platform did not answer in time", "", "answer_timeout");
   ESAAS_CO_TRY(const auto ledger, std::move(*answer));
   co_return present(call, ledger, filter, page);
 }

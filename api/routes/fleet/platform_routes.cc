@@ -24,7 +24,7 @@ Result<http::Response> list_platforms(Call& call) {
   boost::json::array items;
   for (const loop::PlatformState& platform : call.foundation.front.status().platforms) {
     boost::json::object item{{"name", platform.name},
-                             {"kind", platform.name == model::kMesos ? "mesos" : "kubernetes"},
+                             {"kind", model::platform_kind(platform.name).name},
                              {"is_default", platform.is_default},
                              {"connected", platform.connected},
                              {"has_snapshot_folder", platform.has_snapshot_folder},

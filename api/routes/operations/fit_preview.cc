@@ -20,7 +20,7 @@ constexpr std::chrono::milliseconds kStockTimeout{5'000};
 /// The master's own words may name its address, which is not a tenant's business.
 std::string why_no_fit(const Error& error) {
   return error.code == ErrorCode::kResourceExhausted ? "too many requests are under way"
-                                                     : "the Mesos master does not answer";
+                                                     : "the platform does not answer";
 }
 
 }  // namespace
@@ -40,7 +40,7 @@ asio::awaitable<Result<SharedStock>> current_stock(const Call& call) {
   auto asked = co_await call.exchange->ask<Result<SharedStock>>(std::move(start), kStockTimeout);
   if (asked && (!*asked || **asked != nullptr)) co_return std::move(*asked);
   if (known != nullptr) co_return known;
-  co_return fail(ErrorCode::kDeadlineExceeded, "the master did not answer in time", "", "answer_timeout");
+  co_return fail(ErrorCode::kDeadlineExceeded, "the platform did not answer in time", "", "answer_timeout");
 }
 
 asio::awaitable<Room> look_at_room(const Call& call, const std::string& tenant, std::string_view evacuated) {

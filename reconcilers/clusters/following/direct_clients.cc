@@ -24,7 +24,7 @@ std::vector<const state::Cluster*> clusters_of_address(const View& view) {
 /// A node's loop that fetches files, and the readiness probe of Kubernetes.
 std::int64_t routines_of_nodes(const state::Cluster& cluster) {
   const auto fetches = [](const state::Node& node) { return node.task().inputs().has_files_seq(); };
-  const auto is_probed = [](const state::Node& node) { return model::is_scheduled(node.place()); };
+  const auto is_probed = [](const state::Node& node) { return model::platform_kind(node.place()).probes_nodes; };
   return (std::ranges::any_of(cluster.nodes(), fetches) ? 1 : 0) +
          (std::ranges::any_of(cluster.nodes(), is_probed) ? 1 : 0);
 }

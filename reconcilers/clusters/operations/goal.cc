@@ -104,17 +104,18 @@ bool companions_are_there(const View& view, IsMeant is_meant) {
   return true;
 }
 
-/// Mesos refuses the task as invalid, again and again: nothing will change by itself.
+/// The platform refuses the task as invalid, again and again: nothing will change by itself.
 std::optional<Outcome> failure_of(const View& view) {
   for (const Node& node : view.cluster().nodes()) {
     if (node.removing() || node.failures() < view.settings().task_errors_max) continue;
     if (node.task().state() != model::TASK_STATE_ERROR) continue;
+    if (!model::platform_kind_at(node.task().agent_id()).makes_offers)
+      return Outcome{model::OPERATION_STATUS_FAILED, node.task().message()};
     // The task was launched on a reservation that never came to be.
     if (!node.place_refusal().empty()) {
       return Outcome{model::OPERATION_STATUS_FAILED,
                      "Mesos refuses the reservation of " + node.name() + ": " + node.place_refusal()};
     }
-    if (model::is_scheduled(node.place())) return Outcome{model::OPERATION_STATUS_FAILED, node.task().message()};
     return Outcome{model::OPERATION_STATUS_FAILED,
                    "Mesos refuses the task of " + node.name() + " as invalid: " + node.task().message()};
   }

@@ -209,7 +209,8 @@ NodeSettings LaunchDialect::common_settings(const LaunchInput& input, const Arti
                         {"http.port", std::to_string(input.place.http_port())},
                         {"path.data", std::string(kVolume)},
                         {"path.logs", std::string(kSandbox) + "/logs"}};
-  if (model::is_scheduled(input.place)) settings.emplace_back("network.publish_host", model::address_of(input.place));
+  if (model::platform_kind(input.place).isolates_tasks)
+    settings.emplace_back("network.publish_host", model::address_of(input.place));
   // Elasticsearch takes no repository outside of it: what other tenants have kept there is none of its business.
   if (!artifact.repository_root.empty()) {
     settings.emplace_back("path.repo", artifact.repository_root + "/" + input.tenant);
@@ -260,8 +261,9 @@ Result<model::LaunchSpec> LaunchDialect::render(const LaunchInput& input, const 
   if (input.is_rehearsal && !plugins.empty()) command += "[ -z \"$failed\" ] && ";
   command += security(input);
   command += node_files_command(input);
-  if (model::is_scheduled(input.place) && can::kLinkedWebIdentity.contains(input.version)) command += kLinkWebIdentity;
-  if (model::is_scheduled(input.place) && can::kDoWithoutMmap.contains(input.version))
+  if (model::platform_kind(input.place).isolates_tasks && can::kLinkedWebIdentity.contains(input.version))
+    command += kLinkWebIdentity;
+  if (model::platform_kind(input.place).isolates_tasks && can::kDoWithoutMmap.contains(input.version))
     command += replaced(std::string(kAvoidMmap), "@PRODUCT@", product);
   command += before_start();
   // A killed node acknowledges nothing more, and its synced translog has what it acknowledged before.

@@ -18,7 +18,8 @@ namespace {
 constexpr std::size_t kPieceBytes = 120'000;
 
 /// Whoever may write templates can forge a parcel, so its names are checked and nothing of it is executed. Files are
-/// renamed into place, and so is the keystore: the engine never reads half of one.
+/// renamed into place, and so is the keystore: the engine never reads half of one. A container that is restarted
+/// keeps what it has fetched since its launch.
 constexpr std::string_view kUnpack = R"sh(put_files() { mkdir -p conf/analysis && { tr , '\n'; echo; } |
 while IFS=: read -r name text; do case $name in ''|.*|*[!A-Za-z0-9._@-]*) continue;; esac
 printf %s "$text" | base64 -d > conf/analysis/.new && mv conf/analysis/.new conf/analysis/"$name" || exit 1; done; } &&
@@ -27,7 +28,7 @@ put_keystore() ( umask 077 && rm -rf conf/next && mkdir conf/next && keystore cr
 while IFS=: read -r name text; do [ -n "$text" ] || continue
 printf %s "$text" | base64 -d > conf/next/value && keystore add-file "$name" "$PWD"/conf/next/value || exit 1; done &&
 mv conf/next/@PRODUCT@.keystore conf/ && rm -r conf/next ) &&
-printf %s "$ESAAS_FILES_0$ESAAS_FILES_1$ESAAS_FILES_2$ESAAS_FILES_3$ESAAS_FILES_4" | put_files &&
+{ [ -f conf/parcel ] || printf %s "$ESAAS_FILES_0$ESAAS_FILES_1$ESAAS_FILES_2$ESAAS_FILES_3$ESAAS_FILES_4" | put_files; } &&
 unset ESAAS_FILES_0 ESAAS_FILES_1 ESAAS_FILES_2 ESAAS_FILES_3 ESAAS_FILES_4 && )sh";
 
 /// The node reads the file once. A value is one quoted line, so it cannot add a setting.
@@ -38,7 +39,8 @@ echo "$name: '$(printf %s "$text" | base64 -d | tr -d '\000-\037\\' | sed "s/'/'
 
 constexpr std::string_view kFirstKeystore =
     R"sh({ [ -n "$ESAAS_KEYSTORE" ] || { echo "ERROR: The controller could not read the keystore: see its log." >&2; exit 1; }; } &&
-(umask 077 && echo "${ESAAS_KEYSTORE%%,*}" > conf/seal.key) && printf %s "$ESAAS_KEYSTORE" | put_keystore && unset ESAAS_KEYSTORE && )sh";
+(umask 077 && echo "${ESAAS_KEYSTORE%%,*}" > conf/seal.key) &&
+{ [ -f conf/parcel ] || printf %s "$ESAAS_KEYSTORE" | put_keystore; } && unset ESAAS_KEYSTORE && )sh";
 
 /// The vendors' images have no openssl, but a whole JDK.
 constexpr std::string_view kDecrypt =

@@ -24,6 +24,8 @@ constexpr Duration kRestAfterFailedStop = std::chrono::minutes{10};
 /// After a failover of the master, agents register anew within this.
 constexpr Duration kAllRegisterWithin = std::chrono::minutes{2};
 
+constexpr char kCordonedForLong[] = "The machine has been cordoned for longer than a reboot takes.";
+
 event::Event about(const state::Evacuation& agent) {
   event::Event event;
   event.set_operation_id(agent.downtime().campaign());
@@ -73,6 +75,10 @@ std::string first_reason(const state::Evacuation& agent, std::span<const reconci
     }
   }
   return {};
+}
+
+bool is_meant(const View& view, const Node& node) {
+  return reconcile::downtime_of(view, node).stage() != model::AGENT_STAGE_UNSPECIFIED;
 }
 
 std::string why_not_gone(const View& view, const Node& node) {
@@ -139,6 +145,7 @@ std::optional<event::Event> prepare(const state::Evacuation& agent, const model:
   const model::AgentDowntime& downtime = agent.downtime();
   if (now < from_us(downtime.until_at_us())) return std::nullopt;
   const auto reason_of = [&](const View& view, const Node& node) {
+    if (!is_meant(view, node)) return std::string();
     return downtime.reboot_s() == 0 ? why_not_gone(view, node) : why_it_must_run(view, node, campaign);
   };
   std::string why = first_reason(agent, clusters, reason_of);
@@ -153,10 +160,18 @@ std::optional<event::Event> prepare(const state::Evacuation& agent, const model:
 }
 
 std::optional<event::Event> stop(const state::Evacuation& agent, std::span<const reconcile::Input> clusters, Time now) {
-  const std::string why = first_reason(agent, clusters, [](const View&, const Node& node) {
-    return std::string(state::may_run(node) ? "The node did not stop in time." : "");
-  });
-  if (why.empty()) return ready(agent, now);
+  const auto why_one_runs = [&](bool among_all) {
+    return first_reason(agent, clusters, [&](const View& view, const Node& node) {
+      const bool runs = state::may_run(node) && (among_all || is_meant(view, node));
+      return std::string(runs ? "The node did not stop in time." : "");
+    });
+  };
+  if (why_one_runs(true).empty()) return ready(agent, now);
+  const std::string why = why_one_runs(false);
+  if (why.empty()) {  // the others move
+    const Time deadline = from_us(agent.downtime().since_at_us()) + std::chrono::seconds{agent.downtime().reboot_s()};
+    return now < deadline ? std::nullopt : std::optional(ended(agent, kCordonedForLong));
+  }
   if (now < from_us(agent.downtime().until_at_us())) return std::nullopt;
   return stage_changed(agent, model::AGENT_STAGE_PREPARING, why, to_us(now + kRestAfterFailedStop));
 }
@@ -182,7 +197,7 @@ std::optional<event::Event> next_stage(const state::Evacuation& agent, const sta
       now < from_us(downtime.until_at_us()))
     return std::nullopt;
   // Nobody has declared a reboot, and the machine may never have stopped.
-  if (downtime.follows_cordon()) return ended(agent, "The machine has been cordoned for longer than a reboot takes.");
+  if (downtime.follows_cordon()) return ended(agent, kCordonedForLong);
   return stage_changed(agent, model::AGENT_STAGE_OVERDUE, "", downtime.until_at_us());
 }
 

@@ -142,7 +142,7 @@ std::string snapshots_that_go(const std::string& cluster, const model::SnapshotS
 bool widens_access(const state::Cluster& before, const state::Cluster& after) {
   const auto gains = [&](const model::ClusterUser& user) {
     const model::ClusterUser* known = state::find_user(before, user.name());
-    return known == nullptr || known->role() < user.role();
+    return known == nullptr || known->role() < user.role() || (user.publish() && !known->publish());
   };
   if (before.spec().security() && (!after.spec().security() || std::ranges::any_of(after.users().items(), gains)))
     return true;

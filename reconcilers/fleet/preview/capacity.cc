@@ -99,7 +99,8 @@ Capacity capacity_of(const Stock& stock, const state::Fleet& head, SharedCluster
     Shares shares = ours[agent.agent_id];
     shares.total = stock.agents[i].total;
     if (!agent.is_evacuated) shares.free = free_of(agent);
-    if (model::is_scheduled(agent.agent_id)) shares.free.disk_mib = 0;  // a storage class does not tell its room
+    if (!model::platform_kind_at(agent.agent_id).tells_free_disk)
+      shares.free.disk_mib = 0;  // a storage class does not tell its room
     shares.more_nodes = room_for_nodes(agent, capacity.node, now);
     add_shares(capacity.sum, shares);
     capacity.more_in_one_cluster += shares.more_nodes > 0 ? 1 : 0;

@@ -373,12 +373,11 @@ Sentences of(const state::Cluster& cluster, const model::MoveCluster& request) {
     add_sentence(sentences, "One node at a time, a new one joins on platform " + request.platform() +
                                 ", and the old one leaves when its shards have moved. Writes go on.");
     add_sentence(sentences, "Only a rehearsal tests whether the two networks reach each other.");
-    const bool is_to_mesos = request.platform() == model::kMesos;
     for (const model::NodeGroup& group : cluster.spec().node_groups()) {
       const std::string& type = group.disk_type();
       if (!names_disk_class(type) || group.count() == 0) continue;
       add_sentence(sentences, fmt::format("Group {} waits unless that platform has a {} called {}.", group.name(),
-                                          is_to_mesos ? "disk profile" : "storage class", type));
+                                          model::platform_kind(request.platform()).disk_class, type));
     }
   }
   const auto has_proxies = [](const model::NodeGroup& group) { return state::is_proxy(group) && group.count() > 0; };

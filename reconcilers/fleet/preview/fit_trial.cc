@@ -23,7 +23,7 @@ Demand demand_of(const state::Cluster& cluster, const model::NodeGroup& group, c
   };
   const auto first = std::ranges::find_if(cluster.nodes(), has_region);
   return {.resources = group.resources(),
-          .disk_type = cluster.spec().has_platform() ? "" : group.disk_type(),
+          .disk_type = model::platform_kind(cluster.spec()).tells_free_disk ? group.disk_type() : "",
           .region = first == cluster.nodes().end() ? "" : first->place().region(),
           .any_region = constraints.asks_about(kRegion),
           .preemptible = group.preemptible(),

@@ -67,7 +67,7 @@ constexpr auto kConditionTypes = [] {
       {kCampaignPaused, "campaign_paused", kWarning, kReports,
        {"Remove the cause and continue the campaign, or skip the target, or cancel it.", "esaas campaign show {name}"}},
       {kAgentUnreachable, "agent_unreachable", kWarning, kReports,
-       {"Start the machine, or give it up if it never comes back.", "esaas agent list"}},
+       {"Start the machine. If it never comes back, `esaas why` has the way out for each of its clusters.", "esaas agent list"}},
       {kAgentOverdue, "agent_overdue", kWarning, kReports,
        {"Its nodes are being replaced. Return the agent when the machine is back.", "esaas agent list"}},
       {kControllerCannotLead, "controller_cannot_lead", kWarning, kReports,

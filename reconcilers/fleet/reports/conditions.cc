@@ -192,6 +192,7 @@ class FleetCheck {
   void check_setup(const InstallationFacts& facts) const {
     std::vector<Finding> findings;
     if (is_of_all_) add_setup_findings(facts.setup, situation_.fleet, has_mesos(), facts.has_firewall, findings);
+    if (is_of_all_ && situation_.status) add_platform_findings(*situation_.status, findings);
     if (least_ == Severity::kInfo) add_cluster_findings(facts.setup, situation_.fleet, findings);
     if (situation_.status && situation_.status->survey) {
       if (is_of_all_) add_mesos_findings(facts.setup, *situation_.status->survey, findings);

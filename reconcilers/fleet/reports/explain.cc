@@ -198,7 +198,8 @@ void add_queue(const WhyInput& input, std::vector<Next>& next) {
 }
 
 void add_place_in_queue(const WhyInput& input, std::vector<Next>& next) {
-  if (!input.waits_longer || input.cluster.spec().has_platform()) return;  // its scheduler has an order of its own
+  if (!input.waits_longer || !model::platform_kind(input.cluster.spec()).makes_offers)
+    return;  // its scheduler has an order of its own
   next.push_back({*input.waits_longer == 0
                       ? std::string("Free resources go to the cluster that has waited longest, which is this one.")
                       : fmt::format("Free resources go to the cluster that has waited longest: {} {} before this one.",

@@ -28,7 +28,7 @@ void add_unconfined(const state::Cluster& cluster, bool has_firewall, std::vecto
   std::set<std::string> restarts;
   for (const state::Node& node : cluster.nodes()) {
     const model::LaunchInputs& inputs = node.task().inputs();
-    if (model::is_scheduled(node.place())) continue;
+    if (model::platform_kind(node.place()).isolates_tasks) continue;
     if (!state::may_run(node) || (has_firewall ? inputs.has_network_group() : inputs.confined())) continue;
     restarts.insert(restart_of(cluster, node));
   }
@@ -47,7 +47,8 @@ void add_silent_firewalls(const loop::Picture& fleet, const std::function<bool(c
   std::set<std::string> addresses;
   for (const auto& cluster : fleet.clusters) {
     for (const state::Node& node : cluster->nodes()) {
-      if (state::may_run(node) && !model::is_scheduled(node.place())) addresses.insert(model::address_of(node.place()));
+      if (state::may_run(node) && !model::platform_kind(node.place()).isolates_tasks)
+        addresses.insert(model::address_of(node.place()));
     }
   }
   for (const std::string& address : addresses) {
@@ -76,6 +77,13 @@ void add_refused_settings(const state::Cluster& cluster, std::vector<Finding>& f
 
 void add_open_door(const Setup& setup, const state::Cluster& cluster, std::vector<Finding>& findings) {
   if (cluster.spec().security() || state::is_released(cluster) || cluster.has_deleted()) return;
+  if (model::platform_kind(cluster.spec()).isolates_tasks) {
+    return findings.push_back(
+        {"cluster_security", cluster.name(), "Only network policies keep other tenants from its nodes.",
+         setup.secured.contains(cluster.spec().version())
+             ? fmt::format("esaas cluster security {0} on --confirm {0}", cluster.name())
+             : "Check that the network plugin enforces them, and give the proxies users or allowed networks."});
+  }
   findings.push_back({"cluster_security", cluster.name(),
                       "Its nodes answer anyone who reaches them, including the tasks of other tenants.",
                       setup.secured.contains(cluster.spec().version())
@@ -116,13 +124,25 @@ void add_setup_findings(const Setup& setup, const loop::Picture& fleet, bool has
   findings.insert(findings.end(), setup.findings.begin(), setup.findings.end());
 }
 
+void add_platform_findings(const loop::ControllerStatus& status, std::vector<Finding>& findings) {
+  for (const loop::PlatformState& platform : status.platforms) {
+    if (platform.refusals == nullptr) continue;
+    for (const std::string& refusal : *platform.refusals) {
+      findings.push_back(
+          {"platform_refuses", "", refusal,
+           "Correct the platform or the configuration before a node has to start, and run esaas doctor again."});
+    }
+  }
+}
+
 void add_cluster_findings(const Setup& setup, const loop::Picture& fleet, std::vector<Finding>& findings) {
   const bool confines = setup.isolation.confines(*fleet.head);
   for (const auto& cluster : fleet.clusters) {
     if (confines) add_unconfined(*cluster, setup.isolation.firewall, findings);
     add_refused_settings(*cluster, findings);
     if (setup.has_gateways) add_unserved_address(*cluster, findings);
-    if (!setup.isolation.firewall) add_open_door(setup, *cluster, findings);
+    if (!setup.isolation.firewall || model::platform_kind(cluster->spec()).isolates_tasks)
+      add_open_door(setup, *cluster, findings);
   }
 }
 

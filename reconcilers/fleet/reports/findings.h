@@ -40,6 +40,7 @@ std::string restart_of(const state::Cluster& cluster, const state::Node& node);
 /// `has_firewall` tells whether the agent at an address keeps its rules current.
 void add_setup_findings(const Setup& setup, const loop::Picture& fleet, bool has_mesos,
                         const std::function<bool(const std::string&)>& has_firewall, std::vector<Finding>& findings);
+void add_platform_findings(const loop::ControllerStatus& status, std::vector<Finding>& findings);
 void add_cluster_findings(const Setup& setup, const loop::Picture& fleet, std::vector<Finding>& findings);
 
 }  // namespace esaas::reports

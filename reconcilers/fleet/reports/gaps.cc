@@ -47,7 +47,7 @@ std::map<std::string, Gaps> gaps_by_agent(const loop::Picture& fleet, const loop
   std::map<std::string, Gaps> by_agent;
   for (const auto& cluster : fleet.clusters) {
     for (const state::Node& node : cluster->nodes()) {
-      if (!state::may_run(node) || model::is_scheduled(node.place())) continue;
+      if (!state::may_run(node) || model::platform_kind(node.place()).isolates_tasks) continue;
       const auto [entry, is_new] = by_agent.try_emplace(node.place().agent_id());
       Gaps& gaps = entry->second;
       if (is_new) add_limit_gaps(survey, entry->first, gaps);

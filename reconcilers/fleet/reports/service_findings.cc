@@ -119,7 +119,7 @@ void add_task_findings(const loop::Picture& fleet, const loop::Survey& survey, s
   for (const auto& cluster : fleet.clusters) {
     std::set<std::string> restarts;
     for (const state::Node& node : cluster->nodes()) {
-      if (!state::may_run(node) || model::is_scheduled(node.place())) continue;
+      if (!state::may_run(node) || model::platform_kind(node.place()).isolates_tasks) continue;
       if (!survey.agents.contains(node.place().agent_id())) unlisted.insert(node.place().hostname());
       if (!limits_that_came_later(node, survey).empty()) restarts.insert(restart_of(*cluster, node));
     }

@@ -23,6 +23,8 @@ class Connection {
   /// The end of what the task's container wrote. kNotFound: its Pod is gone.
   void read_log(const loop::TaskOnAgent& task, std::function<void(Result<loop::TaskLog>)> answer);
 
+  void refresh_survey(std::function<void()> done);
+
   [[nodiscard]] const std::string& name() const { return options_.name; }
   [[nodiscard]] loop::PlatformState state() const;
   [[nodiscard]] HostPort server() const { return transport_.server(); }

@@ -128,7 +128,9 @@ class Transport::Impl {
 
   void tell(const Answer& answer, const Reply& reply) {
     if (reply.status == kUnauthorized) way_until_ = std::min(way_until_, way_read_at_ + kAccessRests);
-    if (reply.status == kTooManyRequests) paused_until_ = Clock::now() + reply.retry_after;
+    // A budget refuses an eviction with the same status, which is no sign of overload.
+    if (reply.status == kTooManyRequests && !reply.body.contains("disruption budget"))
+      paused_until_ = Clock::now() + reply.retry_after;
     if (!host_.may_act()) return;
     answer(reply, host_.now());
     host_.turn_soon();

@@ -26,6 +26,15 @@ json::object manifest_of(const Owner& owner, Kind kind, const std::string& name,
   return manifest;
 }
 
+void set_owner(json::object& manifest, Kind kind, const Meta& owner) {
+  const json::object reference{{"apiVersion", names_of(kind).api_version},
+                               {"kind", names_of(kind).kind},
+                               {"name", owner.name},
+                               {"uid", owner.uid},
+                               {"controller", true}};
+  manifest["metadata"].as_object()["ownerReferences"].emplace_array().push_back(reference);
+}
+
 json::object& labels_in(json::object& manifest) { return manifest["metadata"].at("labels").as_object(); }
 
 json::object& annotations_in(json::object& manifest) { return manifest["metadata"].at("annotations").as_object(); }

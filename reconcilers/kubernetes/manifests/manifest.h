@@ -7,6 +7,7 @@
 #include "core/state/state.pb.h"
 #include "reconcilers/kubernetes/config.h"
 #include "reconcilers/kubernetes/objects/names.h"
+#include "reconcilers/kubernetes/objects/objects.h"
 
 namespace esaas::kubernetes {
 
@@ -21,6 +22,9 @@ struct Owner {
 
 /// An object in the tenant's namespace, without a spec. `place` empty: it is the tenant's, and not the cluster's.
 boost::json::object manifest_of(const Owner& owner, Kind kind, const std::string& name, const std::string& place = {});
+
+/// It is deleted with that object.
+void set_owner(boost::json::object& manifest, Kind kind, const Meta& owner);
 
 boost::json::object& labels_in(boost::json::object& manifest);
 boost::json::object& annotations_in(boost::json::object& manifest);

@@ -19,16 +19,18 @@ const std::map<std::string_view, std::vector<std::string_view>> kOwnMembers{
     {"pod",
      {"activeDeadlineSeconds", "affinity", "hostNetwork", "nodeName", "restartPolicy", "shareProcessNamespace",
       "terminationGracePeriodSeconds"}},
-    {"container", {"args", "command", "image", "lifecycle", "name", "readinessProbe", "resources"}},
+    {"container", {"args", "command", "image", "lifecycle", "name", "readinessProbe", "resources", "startupProbe"}},
     {"claim",
      {"accessModes", "dataSource", "dataSourceRef", "resources", "selector", "storageClassName", "volumeMode",
       "volumeName"}},
     {"service",
      {"clusterIP", "clusterIPs", "externalName", "externalTrafficPolicy", "ipFamilies", "loadBalancerIP",
       "loadBalancerSourceRanges", "ports", "selector", "type"}},
+    {"secret", {}},
     {"namespace", {"finalizers"}}};
 
 std::string_view part_for(Kind kind) {
+  if (kind == Kind::kSecret) return "secret";
   return kind == Kind::kPod ? "pod" : kind == Kind::kClaim ? "claim" : kind == Kind::kService ? "service" : "namespace";
 }
 
@@ -61,6 +63,7 @@ Result<void> check_spec(const json::value& spec, std::string_view part, const st
 Result<void> check_object(const json::value& object, std::string_view part, const std::string& path) {
   if (!object.is_object()) return wrong_at(path, "must be a map");
   for (const auto& [key, value] : object.get_object()) {
+    if (key == "spec" && part == "secret") return wrong_at(path, "can have only metadata");
     if (key == "spec") {
       ESAAS_CHECK(check_spec(value, part, path + ".spec"));
       continue;
@@ -85,7 +88,8 @@ Result<void> check_parts(const json::value& parts, const std::string& prefix) {
         ESAAS_CHECK(check_parts(own, path + "." + std::string(name) + "."));
       continue;
     }
-    if (!kOwnMembers.contains(key)) return wrong_at(path, "is none of pod, container, claim, service and namespace");
+    if (!kOwnMembers.contains(key))
+      return wrong_at(path, "is none of pod, container, claim, service, secret and namespace");
     ESAAS_CHECK(key == "container" ? check_spec(value, key, path) : check_object(value, key, path));
   }
   return {};

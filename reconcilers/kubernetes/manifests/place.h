@@ -16,7 +16,7 @@ boost::json::object cluster_service_manifest(const Owner& owner, const std::stri
 
 boost::json::object claim_manifest(const Owner& owner, const state::Node& node);
 
-/// It lets no eviction of the cluster's `pods` through: only the controller knows which node can be missed.
+/// It refuses an eviction that would leave fewer than `pods` ready.
 boost::json::object budget_manifest(const Owner& owner, std::size_t pods);
 
 /// Masters and data nodes have one. The others keep nothing.

@@ -1,5 +1,7 @@
 #include "reconcilers/kubernetes/manifests/pod.h"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <boost/json/array.hpp>
 #include <boost/json/serialize.hpp>
@@ -16,13 +18,7 @@ namespace {
 
 namespace json = boost::json;
 
-json::array owned_by(Kind kind, const Meta& owner) {
-  return json::array{json::object{{"apiVersion", names_of(kind).api_version},
-                                  {"kind", names_of(kind).kind},
-                                  {"name", owner.name},
-                                  {"uid", owner.uid},
-                                  {"controller", true}}};
-}
+constexpr char kCountedPath[] = "/counted";
 
 json::object container_of(const Options& options, const std::string& image, const model::Resources& size) {
   const json::object requests{{"cpu", cpu_text(size.cpus_milli())}, {"memory", mib_text(size.mem_mib())}};
@@ -59,7 +55,7 @@ json::object pod_manifest(const PodSubject& subject, const std::string& name, co
   labels_in(manifest)[kPurposeLabel] = purpose;
   annotations_in(manifest)[kAffinityAnnotation] = digest_of(subject.owner, subject.affinity);
   // kubectl drain and the cluster autoscaler refuse a Pod that has no controller. Any other owner's end would end it.
-  manifest["metadata"].as_object()["ownerReferences"] = owned_by(Kind::kNamespace, subject.space);
+  set_owner(manifest, Kind::kNamespace, subject.space);
   json::object spec = subject.affinity;
   spec["containers"] = json::array{std::move(container)};
   spec["restartPolicy"] = "Never";
@@ -97,15 +93,36 @@ json::object claimed(const char* name, const std::string& claim) {
   return {{"name", name}, {"persistentVolumeClaim", json::object{{"claimName", claim}}}};
 }
 
-/// The cluster's Service sends connections to a proxy from when it is ready until it is deleted. Machines and balancers
-/// learn of the deletion a moment later, so the proxy goes on listening for that long. Returns those seconds.
-std::uint32_t add_proxy_gates(const model::LaunchInputs& inputs, json::object& container) {
+/// The cluster's Service sends connections to a proxy from when it is ready.
+void add_proxy_probe(const model::LaunchInputs& inputs, json::object& container) {
+  const json::object question{
+      {"path", haproxy::kReadyPath}, {"port", kHttpPort}, {"scheme", inputs.secure() ? "HTTPS" : "HTTP"}};
+  container["readinessProbe"] = json::object{{"httpGet", question}, {"periodSeconds", 2}, {"timeoutSeconds", 2}};
+}
+
+/// A container that the kubelet has restarted may be recovering its shards. It stays unready, and so keeps the budget
+/// from allowing an eviction, until the controller has counted the restart and judged the cluster again.
+void add_restart_probes(json::object& container) {
+  constexpr std::int64_t kNeverFails = 1'000'000'000;
+  container["startupProbe"] = json::object{
+      {"tcpSocket", json::object{{"port", kHttpPort}}}, {"periodSeconds", 2}, {"failureThreshold", kNeverFails}};
+  const std::string is_counted =
+      fmt::format("[ $(wc -l < {}) -le $((1 + $(cat {}/restarts))) ]", kStartsFile, kCountedPath);
+  const json::object command{{"command", json::array{"/bin/sh", "-c", is_counted}}};
+  container["readinessProbe"] =
+      json::object{{"exec", command}, {"periodSeconds", 10}, {"timeoutSeconds", 10}, {"failureThreshold", 6}};
+}
+
+json::object counted_restarts() {
+  const json::object field{{"fieldPath", fmt::format("metadata.annotations['{}']", kRestartsAnnotation)}};
+  const json::array items{json::object{{"path", "restarts"}, {"fieldRef", field}}};
+  return {{"name", "counted"}, {"downwardAPI", json::object{{"items", items}}}};
+}
+
+/// Services, balancers and proxies learn of a deletion a moment later, so the task goes on serving for that long.
+/// Returns those seconds.
+std::uint32_t add_pause_before_stop(json::object& container) {
   constexpr std::uint32_t kUnroutedWithinS = 5;
-  if (inputs.serves_gateways()) {
-    const json::object question{
-        {"path", haproxy::kReadyPath}, {"port", kHttpPort}, {"scheme", inputs.secure() ? "HTTPS" : "HTTP"}};
-    container["readinessProbe"] = json::object{{"httpGet", question}, {"periodSeconds", 2}, {"timeoutSeconds", 2}};
-  }
   const json::object pause{{"sleep", json::object{{"seconds", kUnroutedWithinS}}}};
   container["lifecycle"] = json::object{{"preStop", pause}};
   return kUnroutedWithinS;
@@ -154,6 +171,7 @@ json::object task_manifest(const PodSubject& subject, const model::LaunchSpec& l
   mount({{"name", "sandbox"}, {"emptyDir", json::object()}}, kSandboxPath);
   if (has_volume(subject.owner.cluster, node)) mount(claimed("data", name), std::string(kSandboxPath) + "/data");
   if (!snapshot_folder.empty()) mount(claimed("snapshots", snapshot_claim), snapshot_folder);
+  if (launch.may_restart()) mount(counted_restarts(), kCountedPath);
 
   json::object container = container_of(subject.owner.options, launch.container().image(), node.place().resources());
   container["command"] = json::array{"/bin/sh", "/launch/start"};
@@ -161,7 +179,9 @@ json::object task_manifest(const PodSubject& subject, const model::LaunchSpec& l
   if (program_of(subject.owner.cluster, node) != "companion")
     container["readinessProbe"] = json::object{{"tcpSocket", json::object{{"port", kHttpPort}}}, {"periodSeconds", 5}};
   const bool is_proxy = program_of(subject.owner.cluster, node) == "proxy";
-  const std::uint32_t pause_s = is_proxy ? add_proxy_gates(node.task().inputs(), container) : 0;
+  if (is_proxy && node.task().inputs().serves_gateways()) add_proxy_probe(node.task().inputs(), container);
+  if (launch.may_restart()) add_restart_probes(container);
+  const std::uint32_t pause_s = is_proxy || launch.may_restart() ? add_pause_before_stop(container) : 0;
 
   const bool is_rehearsal = state::is_transient(node);
   json::object manifest =
@@ -171,6 +191,10 @@ json::object task_manifest(const PodSubject& subject, const model::LaunchSpec& l
   annotations_in(manifest)[kTaskAnnotation] = node.task().task_id();
   json::object& spec = manifest["spec"].as_object();
   spec["volumes"] = std::move(volumes);
+  if (launch.may_restart()) {
+    spec["restartPolicy"] = "OnFailure";
+    annotations_in(manifest)[kRestartsAnnotation] = "0";
+  }
   // With 0 the API server would forget the Pod before its process has ended.
   spec["terminationGracePeriodSeconds"] = pause_s + std::max((launch.kill_grace_ms() + 999) / 1000, 1U);
   return with_overlay(subject.owner, Kind::kPod, std::move(manifest));
@@ -180,7 +204,7 @@ json::object secret_manifest(const Owner& owner, const state::Node& node, const 
                              Kind holder_kind, const Meta* holder) {
   json::object manifest =
       manifest_of(owner, Kind::kSecret, object_name(node.task().task_id()), node.place().volume_id());
-  if (holder != nullptr) manifest["metadata"].as_object()["ownerReferences"] = owned_by(holder_kind, *holder);
+  if (holder != nullptr) set_owner(manifest, holder_kind, *holder);
   manifest["immutable"] = true;
   manifest["data"] = json::object{{"start", to_base64(start_script(launch))}};
   return manifest;

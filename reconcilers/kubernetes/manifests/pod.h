@@ -1,6 +1,5 @@
 #pragma once
-// The Pods of a place. All meet the restricted Pod Security Standard, and none is restarted by its kubelet: each launch
-// is the controller's decision, and a Pod of its own. Pure.
+// The Pods of a place. All meet the restricted Pod Security Standard. Each launch is a Pod of its own. Pure.
 
 #include "reconcilers/kubernetes/manifests/manifest.h"
 #include "reconcilers/kubernetes/objects/objects.h"

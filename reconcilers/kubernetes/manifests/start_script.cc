@@ -45,6 +45,7 @@ std::string fetch_line(const model::LaunchUri& uri) {
 std::string start_script(const model::LaunchSpec& launch) {
   std::string script =
       fmt::format("cd {0} && mkdir -p data || exit 1\nexport MESOS_SANDBOX={0} HOME={0}\n", kSandboxPath);
+  if (launch.may_restart()) script += fmt::format("echo >> {}\n", kStartsFile);
   for (const model::LaunchUri& uri : launch.uris()) script += fetch_line(uri);
   for (const model::EnvironmentVariable& variable : launch.environment())
     script += fmt::format("export {}={}\n", variable.name(), shell_word(variable.value()));

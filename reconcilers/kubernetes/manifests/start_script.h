@@ -8,6 +8,8 @@
 namespace esaas::kubernetes {
 
 inline constexpr char kSandboxPath[] = "/sandbox";
+/// Of a task that may restart: it gets a line with each start.
+inline constexpr char kStartsFile[] = "/tmp/esaas-starts";
 
 /// For /bin/sh: sets the environment, fetches and unpacks, and ends in the launch's command.
 std::string start_script(const model::LaunchSpec& launch);

@@ -6,6 +6,8 @@
 #include <string>
 #include <string_view>
 
+#include "core/model/platforms.h"
+
 namespace esaas::kubernetes {
 
 inline constexpr char kInstallationLabel[] = "esaas/installation";
@@ -27,14 +29,15 @@ inline constexpr char kServiceAnnotation[] = "esaas/service";    ///< NAME.NAMES
 inline constexpr char kAffinityAnnotation[] = "esaas/affinity";  ///< a digest, since it cannot be changed
 inline constexpr char kClaimAnnotation[] = "esaas/claim";        ///< a digest of its spec, for the same reason
 inline constexpr char kOverlayAnnotation[] = "esaas/overlay";  ///< a digest of the labels and annotations that it added
+inline constexpr char kRestartsAnnotation[] = "esaas/restarts";  ///< of a container, as far as the controller knows
 inline constexpr char kReclaimPolicyAnnotation[] = "esaas/reclaim-policy";  ///< of a volume, before it was retained
 
 inline constexpr char kHostnameLabel[] = "kubernetes.io/hostname";
 inline constexpr char kZoneLabel[] = "topology.kubernetes.io/zone";
 inline constexpr char kRegionLabel[] = "topology.kubernetes.io/region";
 
-inline constexpr std::uint32_t kHttpPort = 9200;
-inline constexpr std::uint32_t kTransportPort = 9300;
+using model::kHttpPort;
+using model::kTransportPort;
 inline constexpr char kSnapshotClaim[] = "snapshots";
 
 enum class Kind : std::uint8_t {

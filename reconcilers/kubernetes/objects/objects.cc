@@ -1,6 +1,7 @@
 #include "reconcilers/kubernetes/objects/objects.h"
 
 #include <algorithm>
+#include <charconv>
 
 #include "core/base/json_reading.h"
 #include "core/base/text.h"
@@ -58,6 +59,25 @@ reconcile::Quantities amounts_at(const json::value& from, JsonPath path) {
   return {.cpus_milli = milli_of(text_at(amounts, {"cpu"})), .mem_mib = mib_of(text_at(amounts, {"memory"}))};
 }
 
+/// A webhook may have added containers.
+const json::value& main_among(const json::array& containers) {
+  static const json::value kNone;
+  const auto found =
+      std::ranges::find_if(containers, [](const json::value& one) { return string_at(one, {"name"}) == "main"; });
+  return found == containers.end() ? kNone : *found;
+}
+
+/// A crash ends the task unless the container is up again by the time that the controller looks. So a controller that
+/// runs decides each start, and one that was away keeps what the kubelet has mended.
+const json::value& state_of_task(const json::value& status, const Pod& pod) {
+  const json::value& state = json_at(status, {"state"});
+  const bool is_restarting =
+      json_at(state, {"waiting"}).is_object() || (pod.restarts > pod.counted_restarts && !is_true(status, {"started"}));
+  const bool has_crashed = pod.restarts_itself && is_restarting && !json_at(state, {"terminated"}).is_object() &&
+                           json_at(status, {"lastState", "terminated"}).is_object();
+  return has_crashed ? json_at(status, {"lastState"}) : state;
+}
+
 std::string address_of_balancer(const json::value& service) {
   for (const char* form : {"ip", "hostname"}) {
     for (const json::value& ingress : array_at(service, {"status", "loadBalancer", "ingress"})) {
@@ -112,6 +132,7 @@ void read_object(const json::value& object, Machine& into) {
 
 void read_object(const json::value& object, Volume& into) {
   const json::value& spec = json_at(object, {"spec"});
+  into.place = text_at(object, {"metadata", "annotations", kPlaceAnnotation});
   into.claim_space = text_at(spec, {"claimRef", "namespace"});
   into.claim_name = text_at(spec, {"claimRef", "name"});
   into.claim_uid = text_at(spec, {"claimRef", "uid"});
@@ -133,15 +154,23 @@ void read_object(const json::value& object, Pod& into) {
     if (std::string claim = text_at(volume, {"persistentVolumeClaim", "claimName"}); !claim.empty())
       into.claims.push_back(std::move(claim));
   }
-  // A webhook may have added containers.
-  const json::value* state = &json_at(object, {"status", "containerStatuses", "none"});
-  for (const json::value& container : array_at(object, {"status", "containerStatuses"})) {
-    if (string_at(container, {"name"}) == "main") state = &json_at(container, {"state"});
-  }
-  if (json_at(*state, {"terminated"}).is_object())
-    into.phase = number_at(*state, {"terminated", "exitCode"}) == 0 && into.phase != "Failed" ? "Succeeded" : "Failed";
-  read_obstacle(object, *state, into);
-  read_end(object, *state, into);
+  into.is_ready = string_at(condition_of(object, "Ready"), {"status"}) == "True";
+  into.is_copy = array_at(object, {"metadata", "ownerReferences"}).empty();
+  into.has_init_containers = !array_at(object, {"spec", "initContainers"}).empty();
+  const reconcile::Quantities requests =
+      amounts_at(main_among(array_at(object, {"spec", "containers"})), {"resources", "requests"});
+  into.cpus_milli = requests.cpus_milli;
+  into.mem_mib = requests.mem_mib;
+  const json::value& status = main_among(array_at(object, {"status", "containerStatuses"}));
+  into.restarts_itself = string_at(object, {"spec", "restartPolicy"}) == "OnFailure";
+  into.restarts = static_cast<std::uint32_t>(number_at(status, {"restartCount"}));
+  const std::string_view counted = string_at(object, {"metadata", "annotations", kRestartsAnnotation});
+  std::from_chars(counted.data(), counted.data() + counted.size(), into.counted_restarts);
+  const json::value& state = state_of_task(status, into);
+  if (json_at(state, {"terminated"}).is_object())
+    into.phase = number_at(state, {"terminated", "exitCode"}) == 0 && into.phase != "Failed" ? "Succeeded" : "Failed";
+  read_obstacle(object, state, into);
+  read_end(object, state, into);
 }
 
 void read_object(const json::value& object, Claim& into) {
@@ -170,7 +199,11 @@ void read_object(const json::value& object, Service& into) {
   into.whole = {{"metadata", metadata}, {"spec", spec}};
 }
 
-void read_object(const json::value& object, Declared& into) { into.spec = json_at(object, {"spec"}); }
+void read_object(const json::value& object, Declared& into) {
+  into.spec = json_at(object, {"spec"});
+  into.healthy_pods = static_cast<std::int64_t>(number_at(object, {"status", "currentHealthy"}));
+  into.has_granted_eviction = !object_at(object, {"status", "disruptedPods"}).empty();
+}
 
 reconcile::Quantities requests_of(const json::value& pod) {
   reconcile::Quantities sum;

@@ -29,6 +29,7 @@ struct Meta {
   std::string tenant = {};
   std::string place = {};
   std::string overlay = {};    ///< its digest
+  bool is_inherited = false;   ///< of an installation that was taken over; `installation` is ours then
   bool is_deleted = false;     ///< and not gone yet
   std::string finalizer = {};  ///< of a deleted one: the first that is not Kubernetes's own
   bool operator==(const Meta&) const = default;
@@ -54,6 +55,7 @@ struct Machine {
 
 struct Volume {
   Meta meta;
+  std::string place;  ///< as in its Meta, but also of another installation's
   std::string claim_space;
   std::string claim_name;
   std::string claim_uid;
@@ -78,6 +80,14 @@ struct Pod {
   std::string reason;    ///< for its end: "OOMKilled", "Evicted"
   std::string message;
   Time ended_at;
+  bool is_ready = false;
+  bool restarts_itself = false;        ///< so one that has ended may run again
+  std::uint32_t restarts = 0;          ///< of its container
+  std::uint32_t counted_restarts = 0;  ///< kRestartsAnnotation
+  bool is_copy = false;                ///< a backup tool has restored it
+  bool has_init_containers = false;
+  std::int64_t cpus_milli = 0;  ///< that its main container requests
+  std::int64_t mem_mib = 0;
 
   [[nodiscard]] bool has_ended() const { return phase == "Succeeded" || phase == "Failed"; }
   std::vector<std::string> claims = {};
@@ -108,6 +118,8 @@ struct Service {
 struct Declared {
   Meta meta;
   boost::json::value spec;
+  std::int64_t healthy_pods = 0;      ///< of a budget
+  bool has_granted_eviction = false;  ///< of a budget, whose Pod may not show it yet
   bool operator==(const Declared&) const = default;
 };
 

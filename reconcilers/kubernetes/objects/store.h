@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/base/contains.h"
 #include "reconcilers/kubernetes/objects/objects.h"
 
 namespace esaas::kubernetes {
@@ -29,6 +30,7 @@ class AnyStore {
 struct Proprietor {
   std::string installation;
   std::string platform;
+  std::vector<std::string> taken_over = {};  ///< installations whose objects count as its own
 
   /// One that names no platform is of any.
   [[nodiscard]] bool has(const Meta& meta) const {
@@ -94,6 +96,8 @@ class Store final : public AnyStore {
   Object parsed(const boost::json::value& object) const {
     Object one;
     one.meta = meta_of(object);
+    one.meta.is_inherited = contains(proprietor_.taken_over, one.meta.installation);
+    if (one.meta.is_inherited) one.meta.installation = proprietor_.installation;
     if (!proprietor_.has(one.meta)) one.meta.place.clear();
     read_object(object, one);
     return one;

@@ -73,7 +73,8 @@ std::vector<ServiceChange> service_changes(const Options& options, const Cache& 
   for (const auto& [key, meta] : services) {
     const state::Cluster* holder = state::holder_of_service(fleet, platform, meta.tenant, meta.space, meta.name);
     if (holder == nullptr) {
-      changes.push_back({Verb::kRemove, meta, cluster});
+      // It leads to proxies that are yet to be adopted.
+      if (!meta.is_inherited) changes.push_back({Verb::kRemove, meta, cluster});
     } else if (auto change = change_for({options, cache.installation, *holder}, cache, meta)) {
       changes.push_back(std::move(*change));
     }

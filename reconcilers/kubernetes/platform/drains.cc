@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <map>
 #include <set>
 
 #include "core/state/following.h"
@@ -10,6 +11,8 @@
 #include "reconcilers/kubernetes/manifests/affinity.h"
 #include "reconcilers/kubernetes/manifests/place.h"
 #include "reconcilers/kubernetes/objects/topology.h"
+#include "reconcilers/nodes/rules/way_off_agent.h"
+#include "reconcilers/plan/facts/downtime.h"
 
 namespace esaas::kubernetes {
 namespace {
@@ -32,12 +35,26 @@ bool has_node_on(const state::FleetState& fleet, const std::string& agent_id) {
 }
 
 bool has_nowhere_to_go(Round& round, const Subject& subject) {
-  if (!state::may_run(subject.node) || subject.node.removing()) return false;
   const state::Node* successor = state::successor_of(subject.cluster, subject.node);
   if (successor == nullptr) return !has_another_machine(round, subject);
   const Pod* pod = site_of(round.cache, successor->place().volume_id()).pod;
   return state::is_unscheduled(*successor) && pod != nullptr && pod->is_unschedulable &&
          round.waited_for(subject.place() + " successor") >= kReplacementWaits;
+}
+
+/// A node that cannot be missed waits for a replacement, and keeps nobody else waiting.
+bool is_to_wait_for_uncordon(Round& round, const Subject& subject, const state::Evacuation* downtime) {
+  const state::Node& node = subject.node;
+  const reconcile::Input input = round.context.input_of(subject.cluster, round.now);
+  const reconcile::View view(input);
+  if (reconcile::was_evicted(view, node)) return !node.place().roams() && state::shall_run(subject.cluster, node);
+  if (!state::may_run(node) || node.removing() || !has_nowhere_to_go(round, subject)) return false;
+  // It would stop at once, without the stage in which a reboot waits for its cluster.
+  const bool is_late = downtime != nullptr && downtime->downtime().stage() != model::AGENT_STAGE_PREPARING;
+  const bool is_quiet = view.is_known_and_not_red() && subject.cluster.active_operation().empty();
+  if (!reconcile::cannot_be_missed(view, node) && (!is_late || is_quiet)) return true;
+  round.waited_for(subject.place() + " spare");
+  return false;
 }
 
 event::EvacuationBegan& add_evacuation(const model::Place& place, model::EvacuationCause cause, Events& events) {
@@ -46,6 +63,22 @@ event::EvacuationBegan& add_evacuation(const model::Place& place, model::Evacuat
   payload.set_hostname(place.hostname());
   payload.set_cause(cause);
   return payload;
+}
+
+/// For more places than `before`, which may be null. Nodes that have stopped stay so.
+model::AgentDowntime next_downtime(const Round& round, const state::Evacuation* before) {
+  constexpr Duration kStopsWithin = std::chrono::minutes{5};
+  model::AgentDowntime downtime;
+  downtime.set_stage(model::AGENT_STAGE_PREPARING);
+  downtime.set_reboot_s(round.options.drain_s);
+  downtime.set_manual_return(true);
+  downtime.set_follows_cordon(true);
+  if (before == nullptr) return downtime;
+  *downtime.mutable_places() = before->downtime().places();
+  if (before->downtime().stage() == model::AGENT_STAGE_PREPARING) return downtime;
+  downtime.set_stage(model::AGENT_STAGE_STOPPING);
+  downtime.set_until_at_us(to_us(round.now + kStopsWithin));
+  return downtime;
 }
 
 /// Empty: it goes on.
@@ -82,7 +115,8 @@ bool has_another_machine(const Round& round, const Subject& subject, const Volum
 
 Events evacuations_to_begin(Round& round, std::span<const Subject> subjects) {
   const state::Fleet& head = round.fleet().head;
-  std::set<std::string_view> cordoned, stopping;
+  std::set<std::string_view> cordoned;
+  std::map<std::string_view, std::size_t> downtimes;  // by machine: its index among the events
   Events events;
   for (const Subject& subject : subjects) {
     const model::Place& place = subject.node.place();
@@ -92,16 +126,16 @@ Events evacuations_to_begin(Round& round, std::span<const Subject> subjects) {
     const state::Evacuation* cordon = find_cordon(head, place.agent_id());
     if (cordon == nullptr && cordoned.insert(place.hostname()).second)
       add_evacuation(place, model::EVACUATION_CAUSE_CORDONED, events);
+    const state::Evacuation* before = state::find_downtime(head, place.agent_id());
     const bool may_reboot = machine->answers && !is_being_removed(round.options, *machine) &&
                             (cordon == nullptr || !cordon->had_downtime()) &&
-                            state::find_downtime(head, place.agent_id()) == nullptr;
-    if (!may_reboot || !has_nowhere_to_go(round, subject) || !stopping.insert(place.hostname()).second) continue;
-    model::AgentDowntime& downtime =
-        *add_evacuation(place, model::EVACUATION_CAUSE_DOWNTIME, events).mutable_downtime();
-    downtime.set_stage(model::AGENT_STAGE_PREPARING);
-    downtime.set_reboot_s(round.options.drain_s);
-    downtime.set_manual_return(true);
-    downtime.set_follows_cordon(true);
+                            state::find_downtime(head, place) == nullptr;
+    if (!may_reboot || !is_to_wait_for_uncordon(round, subject, before)) continue;
+    const auto [entry, is_first] = downtimes.try_emplace(place.hostname(), events.size());
+    if (is_first)
+      *add_evacuation(place, model::EVACUATION_CAUSE_DOWNTIME, events).mutable_downtime() =
+          next_downtime(round, before);
+    events[entry->second].mutable_evacuation_began()->mutable_downtime()->add_places(place.volume_id());
   }
   return events;
 }

@@ -1,6 +1,7 @@
 #pragma once
-// What a cordon, or an autoscaler's taint, means for the nodes on a machine (decision 0057). They leave it. If one has
-// nowhere to go and the machine is to stay, they stop as for a reboot until it is uncordoned.
+// What a cordon, or an autoscaler's taint, means for the nodes on a machine (decision 0057). They leave it. If the
+// machine is to stay, one that has nowhere to go, or that the drain has evicted, is down as for a reboot until the
+// uncordon.
 
 #include <span>
 

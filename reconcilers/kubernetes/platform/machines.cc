@@ -4,11 +4,13 @@
 
 #include "core/base/json_reading.h"
 #include "reconcilers/kubernetes/manifests/affinity.h"
-#include "reconcilers/kubernetes/platform/offers.h"
 #include "reconcilers/kubernetes/watch/pages.h"
 
 namespace esaas::kubernetes {
 namespace {
+
+/// Disks are provisioned on demand, so nothing limits them here.
+constexpr std::int64_t kUnlimited = std::int64_t{1} << 32;
 
 /// A tenant's overlay may give it machines of its own.
 bool suits_any_tenant(const Options& options, const Machine& machine) {
@@ -44,8 +46,9 @@ std::shared_ptr<const reconcile::Stock> stock_of(const Options& options, const C
     reconcile::AgentStock& agent = stock.agents.emplace_back();
     agent.total = {machine.cpus_milli, machine.mem_mib, 0};
     agent.registered_at = machine.ready_since;
-    agent.room = offer_on(options, machine.meta.name);
-    agent.room.id = agent.room.agent_id;
+    agent.room.id = agent.room.agent_id = model::agent_id_on(options.name, machine.meta.name);
+    agent.room.hostname = machine.meta.name;
+    agent.room.ports = {{kHttpPort, kHttpPort}, {kTransportPort, kTransportPort}};
     agent.room.attributes = machine.labels;
     if (const auto zone = machine.labels.find(kZoneLabel); zone != machine.labels.end()) agent.room.zone = zone->second;
     agent.room.is_evacuated = !suits;

@@ -17,29 +17,6 @@ namespace {
 using reconcile::LedgerStatus;
 using reconcile::OrphanFate;
 
-std::set<std::string> places_without_node(const Round& round, const state::Cluster* cluster) {
-  std::set<std::string> places;
-  const std::string all = round.cluster + ".";
-  const auto add = [&](const auto& store) {
-    for (const auto* object : store.of(all)) places.insert(object->meta.place);
-  };
-  add(round.cache.pods);
-  add(round.cache.claims);
-  add(round.cache.volumes);
-  add(round.cache.services);
-  places.erase(all);  // the cluster's own Services
-  for (const state::OrphanRelease& release : round.fleet().head.orphan_releases()) {
-    if (release.cluster() == round.cluster && round.is_here(release.agent_id())) places.insert(release.volume_id());
-  }
-  if (cluster == nullptr) return places;
-  for (const model::Kept& kept : cluster->kept().items()) {
-    if (kept.has_volume() && round.is_here(kept.volume().agent_id())) places.insert(kept.name());
-  }
-  for (const state::Node& node : cluster->nodes()) places.erase(node.place().volume_id());
-  for (const state::Rehearsal& rehearsal : cluster->rehearsals()) places.erase(rehearsal.node().place().volume_id());
-  return places;
-}
-
 std::string tenant_of_site(const Site& site) {
   if (site.volume != nullptr) return site.volume->meta.tenant;
   if (site.claim != nullptr) return site.claim->meta.tenant;
@@ -180,10 +157,34 @@ class Orphan {
 
 }  // namespace
 
+std::set<std::string> places_without_node(const Cache& cache, const std::string& name, const state::Cluster* cluster) {
+  std::set<std::string> places;
+  const std::string all = name + ".";
+  const auto add = [&](const auto& store) {
+    for (const auto* object : store.of(all)) places.insert(object->meta.place);
+  };
+  add(cache.pods);
+  add(cache.claims);
+  add(cache.volumes);
+  add(cache.services);
+  places.erase(all);  // the cluster's own Services
+  if (cluster == nullptr) return places;
+  for (const model::Kept& kept : cluster->kept().items()) {
+    if (kept.has_volume() && model::platform_of(kept.volume()) == cache.platform) places.insert(kept.name());
+  }
+  for (const state::Node& node : cluster->nodes()) places.erase(node.place().volume_id());
+  for (const state::Rehearsal& rehearsal : cluster->rehearsals()) places.erase(rehearsal.node().place().volume_id());
+  return places;
+}
+
 Events tend_orphans(Round& round) {
   Events events;
   const state::Cluster* cluster = round.fleet().find_cluster(round.cluster);
-  for (const std::string& place : places_without_node(round, cluster)) Orphan(round, cluster, place).tend(events);
+  std::set<std::string> places = places_without_node(round.cache, round.cluster, cluster);
+  for (const state::OrphanRelease& release : round.fleet().head.orphan_releases()) {
+    if (release.cluster() == round.cluster && round.is_here(release.agent_id())) places.insert(release.volume_id());
+  }
+  for (const std::string& place : places) Orphan(round, cluster, place).tend(events);
   return events;
 }
 

@@ -40,6 +40,14 @@ void add_scheduled(const Round& round, const Subject& subject, const Machine& ma
   payload.set_roams(roams_from(round, subject, machine));
 }
 
+void add_roaming(const Subject& subject, const std::string& zone, Events& events) {
+  event::PlaceScheduled& payload = subject.name_in(events.emplace_back().mutable_place_scheduled());
+  payload.set_agent_id(subject.node.place().agent_id());
+  payload.set_hostname(subject.node.place().hostname());
+  payload.set_zone(zone);
+  payload.set_roams(true);
+}
+
 /// It was to stay on a machine that has since gone silent, or was removed. Its volume does not depend on that machine.
 void add_freed(const Round& round, const Subject& subject, Events& events) {
   const model::Place& place = subject.node.place();
@@ -48,11 +56,26 @@ void add_freed(const Round& round, const Subject& subject, Events& events) {
   if (place.roams() || lacks_volume || (machine != nullptr && machine->answers) ||
       !roams(round, subject, place.hostname()))
     return;
-  event::PlaceScheduled& payload = subject.name_in(events.emplace_back().mutable_place_scheduled());
-  payload.set_agent_id(place.agent_id());
-  payload.set_hostname(place.hostname());
-  payload.set_zone(place.zone());
-  payload.set_roams(true);
+  add_roaming(subject, place.zone(), events);
+}
+
+/// A backup may be restored on other machines and in other zones. The scheduler chooses, as for a new node.
+void add_restored(const Round& round, const Subject& subject, Events& events) {
+  const model::Place& place = subject.node.place();
+  const bool has_zone = place.zone().empty() || std::ranges::any_of(round.cache.machines.all(), [&](const auto& one) {
+                          const auto zone = one.second.labels.find(kZoneLabel);
+                          return zone != one.second.labels.end() && zone->second == place.zone();
+                        });
+  if (!place.roams() || !has_zone) add_roaming(subject, has_zone ? place.zone() : "", events);
+}
+
+/// Between two Pods it may gain or lose the only other machine that it could go to.
+void add_choice_of_drained(const Round& round, const Subject& subject, Events& events) {
+  const Machine* machine = machine_of(round.cache, subject.node);
+  const bool is_down = state::is_stopped(subject.node) || subject.node.task().state() == model::TASK_STATE_KILLING;
+  if (is_down && machine != nullptr && machine->answers && has_volume(subject.cluster, subject.node) &&
+      machine->is_cordoned && roams_from(round, subject, *machine) != subject.node.place().roams())
+    add_scheduled(round, subject, *machine, events);
 }
 
 void add_address(const Subject& subject, Events& events) {
@@ -175,9 +198,15 @@ void add_place_news(Round& round, const Subject& subject, Events& events) {
     if (machine != nullptr &&
         (machine->meta.name != place.hostname() || roams_from(round, subject, *machine) != place.roams()))
       add_scheduled(round, subject, *machine, events);
-    if (machine == nullptr) add_freed(round, subject, events);
+    const bool is_restored = is_being_restored(round.cache, subject.site);
+    if (machine == nullptr && is_restored) {
+      add_restored(round, subject, events);
+    } else if (machine == nullptr) {
+      add_freed(round, subject, events);
+      add_choice_of_drained(round, subject, events);
+    }
     add_address(subject, events);
-    add_volume_status(subject, events);
+    if (!is_restored) add_volume_status(subject, events);
   } else if (state::is_transient(subject.node)) {
     add_address(subject, events);
   }
@@ -199,7 +228,12 @@ std::string tend_place(Round& round, const Subject& subject, const Ground& groun
   } else if (subject.site.claim != nullptr && !subject.node.has_growth()) {
     obstacles.push_back(round.apply_overlay(subject.cluster, Kind::kClaim, subject.site.claim->meta));
   }
-  if (is_intended) obstacles.push_back(tend_placeholder(round, subject, ground));
+  // A restored claim may wait for its first Pod.
+  const Pod* pod = subject.site.pod;
+  const bool awaits_pod = is_being_restored(round.cache, subject.site) &&
+                          state::shall_run(subject.cluster, subject.node) && state::is_stopped(subject.node) &&
+                          (pod == nullptr || pod->task.empty() || pod->has_ended());
+  if (is_intended || awaits_pod) obstacles.push_back(tend_placeholder(round, subject, ground));
   const auto found = std::ranges::find_if_not(obstacles, &std::string::empty);
   return found == obstacles.end() ? "" : *found;
 }
@@ -223,6 +257,10 @@ reconcile::LedgerLine ledger_line_of(Round& round, const Subject& subject) {
   if (!state::is_reserved(subject.node) || subject.cluster.phase() == state::CLUSTER_PHASE_DELETING)
     return say(LedgerStatus::kUnderWay, "");
   if (!has_volume(subject.cluster, subject.node)) return line;
+  if (is_being_restored(round.cache, site)) {
+    line.obstacle = "Its claim was restored from a backup, and waits for its volume.";
+    return say(LedgerStatus::kUnderWay, "");
+  }
   if (site.volume == nullptr) {
     line.theirs.disk_mib = 0;
     return say(LedgerStatus::kVolumeMissing, "Its PersistentVolume no longer exists.");

@@ -1,5 +1,8 @@
 #include "reconcilers/kubernetes/platform/pod_platform.h"
 
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
 #include <algorithm>
 #include <chrono>
 #include <type_traits>
@@ -7,12 +10,14 @@
 
 #include "core/events/event.pb.h"
 #include "core/model/ids.h"
+#include "core/state/kept.h"
 #include "core/state/node_facts.h"
 #include "core/state/platforms.h"
+#include "reconcilers/kubernetes/platform/adoption.h"
+#include "reconcilers/kubernetes/platform/budget.h"
 #include "reconcilers/kubernetes/platform/cluster_services.h"
 #include "reconcilers/kubernetes/platform/drains.h"
 #include "reconcilers/kubernetes/platform/growth.h"
-#include "reconcilers/kubernetes/platform/offers.h"
 #include "reconcilers/kubernetes/platform/orphans.h"
 #include "reconcilers/kubernetes/platform/places.h"
 #include "reconcilers/kubernetes/platform/tasks.h"
@@ -62,6 +67,7 @@ void PodPlatform::connect() {
   const std::string& installation = context_.journal.state().head.installation();
   cache_.installation = installation.empty() ? model::kUnnamedInstallation : installation;
   cache_.platform = options_.name;
+  follow_take_overs();
   follow(Kind::kNamespace, cache_.namespaces, false);
   follow(Kind::kMachine, cache_.machines, false);
   follow(Kind::kVolume, cache_.volumes, false);
@@ -85,9 +91,27 @@ void PodPlatform::follow(Kind kind, Store<Object>& store, bool is_only_ours) {
       if (const Claim* claim = cache_.claims.find(object.claim_space, object.claim_name)) wake(claim->meta);
     }
   });
+  followed_.emplace_back(kind, is_only_ours);
+  reflectors_.emplace_back(link_, store, target_of(kind, is_only_ours), reflectors_.size() + 1);
+}
+
+std::string PodPlatform::target_of(Kind kind, bool is_only_ours) const {
   const std::string selector =
-      "labelSelector=" + percent_encode(kInstallationLabel + ("=" + cache_.installation)) + "&";
-  reflectors_.emplace_back(link_, store, path_of(kind) + "?" + (is_only_ours ? selector : ""), reflectors_.size() + 1);
+      cache_.taken_over.empty()
+          ? fmt::format("{}={}", kInstallationLabel, cache_.installation)
+          : fmt::format("{} in ({},{})", kInstallationLabel, cache_.installation, fmt::join(cache_.taken_over, ","));
+  return path_of(kind) + "?" + (is_only_ours ? "labelSelector=" + percent_encode(selector) + "&" : "");
+}
+
+void PodPlatform::follow_take_overs() {
+  const auto& names = context_.journal.state().head.taken_over();
+  if (std::ranges::equal(names, cache_.taken_over)) return;
+  cache_.taken_over.assign(names.begin(), names.end());
+  auto followed = followed_.begin();
+  for (Reflector& reflector : reflectors_) {
+    reflector.retarget(target_of(followed->first, followed->second));
+    ++followed;
+  }
 }
 
 void PodPlatform::wake(const Meta& meta) {
@@ -112,9 +136,9 @@ std::string PodPlatform::problem() const {
   return broken == reflectors_.end() ? "" : broken->problem();
 }
 
-const Meta* PodPlatform::pod_of(const std::string& task_id) const {
+const Pod* PodPlatform::pod_of(const std::string& task_id) const {
   for (const Pod* pod : cache_.pods.of(std::string(cluster_of(task_id)) + ".")) {
-    if (pod->task == task_id && pod == site_of(cache_, pod->meta.place).pod) return &pod->meta;
+    if (pod->task == task_id && pod == site_of(cache_, pod->meta.place).pod) return pod;
   }
   return nullptr;
 }
@@ -141,6 +165,7 @@ void PodPlatform::note_connection(Time now) {
 
 void PodPlatform::before_plans(Time now) {
   if (!context_.conditions.stopped_reason.empty()) return;
+  follow_take_overs();
   for (Reflector& reflector : reflectors_) reflector.settle(now);
   note_connection(now);
   writes_.settle(now);
@@ -152,11 +177,13 @@ void PodPlatform::before_plans(Time now) {
   }
   run_rounds(now);
   if (woken_.empty()) away_since_.reset();
+  if (now >= announce_at_) announce(now);
   if (!ledger_due_ || now < *ledger_due_) return;
   ledger_due_.reset();
   append_evacuations(evacuations_to_end(options_, cache_, context_.journal.state()), now);
   retain_controller_volumes(options_, cache_, writes_);
   remarks_.settle(now);
+  secrets_.settle(now);
   ledger_ = ledger_at(now);
   ledger_.lines = {};
 }
@@ -171,7 +198,22 @@ std::optional<Time> PodPlatform::next() const {
   std::optional<Time> first = earliest({writes_.next(), alarms_.next()});
   for (const Reflector& reflector : reflectors_) first = earliest({first, reflector.next()});
   if (!is_connected_) return first;
+  if (!unannounced_.empty()) first = earliest({first, announce_at_});
   return woken_.empty() && !has_news_for_plans_ ? earliest({first, ledger_due_}) : started_at_;
+}
+
+void PodPlatform::announce(Time now) {
+  if (unannounced_.empty()) return;
+  reports::Situation situation = events_.situation_at(now);
+  for (std::size_t done = 0; done < kClustersPerTurn && !unannounced_.empty(); ++done) {
+    const auto next = unannounced_.upper_bound(last_announced_);
+    last_announced_ = std::move(unannounced_.extract(next == unannounced_.end() ? unannounced_.begin() : next).value());
+    const state::Cluster* cluster = context_.journal.state().find_cluster(last_announced_);
+    if (cluster == nullptr) continue;
+    secrets_.tend(*cluster, now);
+    events_.tell(*cluster, situation);
+  }
+  announce_at_ = now + (unannounced_.empty() ? kLookAgain : std::chrono::milliseconds{100});
 }
 
 void PodPlatform::run_rounds(Time now) {
@@ -188,9 +230,11 @@ void PodPlatform::run_rounds(Time now) {
 
 bool PodPlatform::run_round(const std::string& name, Time now) {
   Books& books = books_[name];
-  Round round{options_, context_, cache_, writes_, launches_, name, books.waits, now};
+  Round round{options_, context_, cache_, writes_, launches_, name, books.waits, books.budget, now};
   const state::Cluster* cluster = round.fleet().find_cluster(name);
-  const bool has_news = cluster != nullptr && tend_nodes(round, *cluster);
+  Events adopted = cluster == nullptr ? Events() : adoptions(options_, cache_, context_.journal, *cluster);
+  const bool has_news = !adopted.empty() || (cluster != nullptr && tend_nodes(round, *cluster));
+  if (!adopted.empty()) context_.journal.append(name, std::move(adopted), event::ACTOR_KIND_CONTROLLER, 0, now);
   if (cluster == nullptr) drop_budget(round);
   if (!has_news) tend_cluster_services(round);
   Events orphans = has_news ? Events() : tend_orphans(round);
@@ -207,7 +251,10 @@ bool PodPlatform::run_round(const std::string& name, Time now) {
     if (!ledger_due_) ledger_due_ = now + kLedgerLag;
   }
   if (!round.waits.empty()) alarms_.set(name, now + kLookAgain);
-  books = {std::move(round.lines), std::move(round.waits), basis_of(cluster)};
+  books.lines = std::move(round.lines);
+  books.waits = std::move(round.waits);
+  books.basis = basis_of(cluster, books, now);
+  unannounced_.insert(name);
   if (books.lines.empty() && (cluster == nullptr || !state::platforms_of(*cluster).contains(options_.name)))
     books_.erase(name);
   return false;
@@ -305,10 +352,24 @@ loop::Capacity PodPlatform::capacity_for(const state::Cluster& cluster) const {
   return books == books_.end() ? loop::Capacity{} : loop::Capacity{.ledger = books->second.lines};
 }
 
-const reconcile::OfferSet& PodPlatform::offers_for(const state::Cluster& cluster) const {
-  offers_.clear();
-  if (is_connected_) fill_offers(options_, cache_, context_.failures, cluster, offers_);
-  return offers_;
+void PodPlatform::add_readiness(const state::Cluster& cluster, reconcile::Readiness& ready) const {
+  if (!is_connected_) return;
+  // A new place would leave the data of an old one behind.
+  if (adoptions(options_, cache_, context_.journal, cluster).empty()) ready.platforms.insert(options_.name);
+  for (const state::Node& node : cluster.nodes()) {
+    const std::string& place = node.place().volume_id();
+    if (model::platform_of(node.place()) == options_.name &&
+        is_usable(cache_, context_.failures, {cluster, node, site_of(cache_, place)}))
+      ready.places.insert(place);
+  }
+  for (const model::Kept& kept : cluster.kept().items()) {
+    const state::Node* node = state::node_assigned_to(cluster, kept.name());
+    if (node == nullptr || model::platform_of(kept.volume()) != options_.name ||
+        node->place().volume_id() == kept.name())
+      continue;
+    if (site_of(cache_, kept.name()).volume != nullptr || !state::may_hold_data(cluster, kept.name()))
+      ready.places.insert(kept.name());
+  }
 }
 
 loop::Platform::Effect PodPlatform::prepare(const std::string& cluster, const std::vector<event::Event>& intents) {
@@ -328,16 +389,16 @@ loop::Platform::Effect PodPlatform::prepare(const std::string& cluster, const st
       }
       // The plan repeats a kill that is not sent, if its rules still allow it then.
       if (!intent.has_task_kill_intended() || !is_connected_) continue;
-      const Waits none;
-      Round round{options_, context_, cache_, writes_, launches_, cluster, none, {}};
-      kill_task(round, intent.task_kill_intended().task_id());
+      Books& books = books_[cluster];
+      Round round{options_, context_, cache_, writes_, launches_, cluster, books.waits, books.budget, {}};
+      kill_task(round, intent.task_kill_intended().task_id(), intent.seq() == 0);
       woken_.insert(cluster);
     }
   };
 }
 
 /// What a round depends on, and neither a watch nor an intent tells of.
-std::string PodPlatform::basis_of(const state::Cluster* cluster) const {
+std::string PodPlatform::basis_of(const state::Cluster* cluster, Books& books, Time now) const {
   if (cluster == nullptr) return {};
   const state::FleetState& fleet = context_.journal.state();
   const state::Tenant* tenant = fleet.find_tenant(cluster->tenant());
@@ -347,22 +408,25 @@ std::string PodPlatform::basis_of(const state::Cluster* cluster) const {
   for (const model::Address& address : cluster->addresses().items()) marks += address.since_seq();
   for (const model::Kept& kept : cluster->kept().items()) marks += kept.purge_seq();
   for (const state::Evacuation& one : evacuations) marks += one.seq();
-  return std::to_string(marks) + (tenant == nullptr ? "" : tenant->quota().limit().SerializeAsString());
+  const auto spare = std::to_underlying(judge_spare(context_, *cluster, books.budget, now));
+  return fmt::format("{} {} ", marks, spare) + (tenant == nullptr ? "" : tenant->quota().limit().SerializeAsString());
 }
 
-void PodPlatform::planned(const std::string& name, const reconcile::OfferSet&, Time) {
+void PodPlatform::planned(const std::string& name, const reconcile::OfferSet&, Time now) {
   const auto books = books_.find(name);
   if (books == books_.end()) return;
+  unannounced_.insert(name);
   const auto is_blocked = [](const reconcile::LedgerLine& line) {
     return !line.obstacle.empty() || reconcile::is_imbalance(line.status);
   };
   if (std::ranges::any_of(books->second.lines, is_blocked) ||
-      books->second.basis != basis_of(context_.journal.state().find_cluster(name)))
+      books->second.basis != basis_of(context_.journal.state().find_cluster(name), books->second, now))
     woken_.insert(name);
 }
 
 void PodPlatform::forget(const std::string& cluster) {
   std::erase_if(launches_, [&](const auto& launch) { return cluster_of(launch.first) == cluster; });
+  events_.forget(cluster);
   if (books_.contains(cluster)) woken_.insert(cluster);
 }
 
@@ -393,6 +457,8 @@ reconcile::Ledger PodPlatform::ledger_at(Time now) const {
     reconcile::add(ledger.theirs, line.theirs);
     if (reconcile::is_imbalance(line.status)) ++ledger.imbalances;
   }
+  std::ranges::move(foreign_lines(options_, cache_), std::back_inserter(ledger.lines));
+  std::ranges::stable_sort(ledger.lines, {}, &reconcile::LedgerLine::cluster);
   for (const reconcile::LedgerStatus status : reconcile::kLedgerStatuses)
     ledger.by_status.emplace_back(status, std::ranges::count(ledger.lines, status, &reconcile::LedgerLine::status));
   ledger.stock = stock_of(options_, cache_, others_, others_asked_at_);
@@ -412,6 +478,10 @@ void PodPlatform::compare(std::function<void(Result<reconcile::Ledger>)> answer,
     const auto ledger = others ? Result<reconcile::Ledger>(ledger_at(answered_at)) : std::unexpected(others.error());
     for (const auto& waiting : std::exchange(comparisons_, {})) waiting(ledger);
   });
+}
+
+void PodPlatform::vet(const state::Cluster& cluster, std::function<void(Refusals)> answer) {
+  is_connected_ ? vetting_.vet(cluster, std::move(answer)) : answer({});
 }
 
 loop::PlatformStatus PodPlatform::status() const { return {is_connected_, away_since_, ledger_}; }

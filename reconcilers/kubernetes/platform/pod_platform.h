@@ -9,9 +9,12 @@
 #include <string>
 #include <vector>
 
+#include "reconcilers/kubernetes/platform/condition_events.h"
+#include "reconcilers/kubernetes/platform/connection_secrets.h"
 #include "reconcilers/kubernetes/platform/machines.h"
 #include "reconcilers/kubernetes/platform/remarks.h"
 #include "reconcilers/kubernetes/platform/round.h"
+#include "reconcilers/kubernetes/platform/vetting.h"
 #include "reconcilers/kubernetes/watch/reflector.h"
 #include "reconcilers/loop/platform.h"
 
@@ -29,7 +32,10 @@ class PodPlatform final : public loop::Platform {
   /// Why it is not connected, in the server's or the network's words; empty while it is, and before the first answer.
   [[nodiscard]] std::string problem() const;
   /// Of the task's Pod; null when that is gone.
-  [[nodiscard]] const Meta* pod_of(const std::string& task_id) const;
+  [[nodiscard]] const Pod* pod_of(const std::string& task_id) const;
+  /// Calls `done` when `findings` are as new as can be had.
+  void survey(std::function<void()> done) { is_connected_ ? vetting_.survey(std::move(done)) : done(); }
+  [[nodiscard]] const std::shared_ptr<const Refusals>& findings() const { return vetting_.findings(); }
   [[nodiscard]] std::size_t machines() const { return cache_.machines.all().size(); }
 
   void begin(Time away_since, Time now) override;
@@ -38,7 +44,7 @@ class PodPlatform final : public loop::Platform {
   void after_plans(Time now) override;
   [[nodiscard]] std::optional<Time> next() const override;
   [[nodiscard]] loop::Capacity capacity_for(const state::Cluster& cluster) const override;
-  [[nodiscard]] const reconcile::OfferSet& offers_for(const state::Cluster& cluster) const override;
+  void add_readiness(const state::Cluster& cluster, reconcile::Readiness& ready) const override;
   Effect prepare(const std::string& cluster, const std::vector<event::Event>& intents) override;
   void planned(const std::string& cluster, const reconcile::OfferSet& seen, Time now) override;
   void forget(const std::string& cluster) override;
@@ -46,6 +52,7 @@ class PodPlatform final : public loop::Platform {
   [[nodiscard]] Result<void> check(const command::Command& command,
                                    const std::vector<event::Event>& events) const override;
   void compare(std::function<void(Result<reconcile::Ledger>)> answer, Time now) override;
+  void vet(const state::Cluster& cluster, std::function<void(Refusals)> answer) override;
   [[nodiscard]] loop::PlatformStatus status() const override;
 
  private:
@@ -53,11 +60,15 @@ class PodPlatform final : public loop::Platform {
   struct Books {
     std::vector<reconcile::LedgerLine> lines;
     Waits waits;
+    BudgetMemory budget;
     std::string basis;  ///< of what it was made on, beside the cache and the intents
   };
 
   template <typename Object>
   void follow(Kind kind, Store<Object>& store, bool is_only_ours);
+  [[nodiscard]] std::string target_of(Kind kind, bool is_only_ours) const;
+  void follow_take_overs();
+  void announce(Time now);
   void wake(const Meta& meta);
   /// `cluster` empty: the write is of no cluster.
   void wake_for_write(const std::string& cluster);
@@ -69,7 +80,7 @@ class PodPlatform final : public loop::Platform {
   void append_news(const std::string& name, Events events, Time now);
   void append_evacuations(Events events, Time now);
   void add_remark(Round& round, const Subject& subject, std::string& obstacle);
-  [[nodiscard]] std::string basis_of(const state::Cluster* cluster) const;
+  [[nodiscard]] std::string basis_of(const state::Cluster* cluster, Books& books, Time now) const;
   [[nodiscard]] reconcile::Ledger ledger_at(Time now) const;
 
   const loop::PlatformContext context_;
@@ -85,7 +96,13 @@ class PodPlatform final : public loop::Platform {
   Remarks remarks_{link_, [this](const std::string& cluster) { woken_.insert(cluster); }};
   Launches launches_;
   std::map<std::string, Books, std::less<>> books_;
-  mutable reconcile::OfferSet offers_;
+  std::vector<std::pair<Kind, bool>> followed_;  // the arguments of each reflector's target
+  Vetting vetting_{options_, context_, cache_, link_};
+  ConnectionSecrets secrets_{options_, context_, cache_, link_};
+  ConditionEvents events_{options_, context_, cache_, link_};
+  std::set<std::string> unannounced_;  // clusters whose Secret or conditions may have changed
+  std::string last_announced_;
+  Time announce_at_;
   OthersUse others_;
   Time others_asked_at_;
   std::vector<std::function<void(Result<reconcile::Ledger>)>> comparisons_;  // that wait for `others_`

@@ -23,8 +23,8 @@ const Object* find_own(const Cache& cache, const Store<Object>& store, const std
 
 }  // namespace
 
-std::string Round::remove(Kind kind, const Meta& present) {
-  if (present.finalizer.empty()) return obstacle_in(writes.remove(cluster, kind, present));
+std::string Round::remove(Kind kind, const Meta& present, std::optional<Duration> grace) {
+  if (present.finalizer.empty()) return obstacle_in(writes.remove(cluster, kind, present, grace));
   return fmt::format("{} {}/{} is deleted, and waits for the finalizer {}.", names_of(kind).kind, present.space,
                      present.name, present.finalizer);
 }
@@ -56,6 +56,11 @@ Site site_of(const Cache& cache, const std::string& place) {
 
 const Machine* machine_of(const Cache& cache, const state::Node& node) {
   return cache.machines.find({}, node.place().hostname());
+}
+
+bool is_being_restored(const Cache& cache, const Site& site) {
+  if (site.volume != nullptr || site.claim == nullptr || site.claim->meta.is_deleted) return false;
+  return site.claim->is_bound || site.claim->volume.empty() || cache.volumes.find({}, site.claim->volume) != nullptr;
 }
 
 bool is_stranded(const Cache& cache, const state::Cluster& cluster, const state::Node& node, const Site& site) {

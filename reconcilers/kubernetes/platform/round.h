@@ -11,6 +11,7 @@
 #include "reconcilers/kubernetes/manifests/manifest.h"
 #include "reconcilers/kubernetes/objects/store.h"
 #include "reconcilers/kubernetes/watch/writes.h"
+#include "reconcilers/nodes/rules/sparing.h"
 #include "reconcilers/plan/ledger_line.h"
 
 namespace esaas::kubernetes {
@@ -24,6 +25,12 @@ using Launches = std::map<std::string, std::optional<model::LaunchSpec>, std::le
 /// Since when something has been waited for. It is forgotten by the first round that does not wait for it.
 using Waits = std::map<std::string, Time, std::less<>>;
 
+/// What the rounds of a cluster remember of its disruption budget.
+struct BudgetMemory {
+  reconcile::ShardVerdict shards;
+  bool may_be_open = true;  ///< until the cache has shown that it allows nothing
+};
+
 struct Round {
   const Options& options;
   const loop::PlatformContext& context;
@@ -32,6 +39,7 @@ struct Round {
   Launches& launches;
   const std::string& cluster;  ///< its name; it may be gone
   const Waits& earlier_waits;
+  BudgetMemory& budget;
   Time now;
   Waits waits = {};
   std::vector<reconcile::LedgerLine> lines = {};
@@ -43,7 +51,7 @@ struct Round {
   [[nodiscard]] Owner owner_of(const state::Cluster& one) const { return {options, cache.installation, one}; }
 
   /// Returns what keeps the object from going, if anything does.
-  std::string remove(Kind kind, const Meta& present);
+  std::string remove(Kind kind, const Meta& present, std::optional<Duration> grace = std::nullopt);
 
   /// Gives an existing object the overlay's labels and annotations. Returns the obstacle.
   std::string apply_overlay(const state::Cluster& of, Kind kind, const Meta& present);
@@ -73,6 +81,9 @@ Site site_of(const Cache& cache, const std::string& place);
 
 /// Null: the Node object does not exist.
 const Machine* machine_of(const Cache& cache, const state::Node& node);
+
+/// Its volume is gone, and a backup tool has made its claim again, for a new volume that is not retained yet.
+bool is_being_restored(const Cache& cache, const Site& site);
 
 /// It cannot start: its volume is lost, or on a machine that is away.
 bool is_stranded(const Cache& cache, const state::Cluster& cluster, const state::Node& node, const Site& site);

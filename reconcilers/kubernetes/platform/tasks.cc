@@ -12,6 +12,7 @@
 #include "reconcilers/kubernetes/manifests/affinity.h"
 #include "reconcilers/kubernetes/manifests/place.h"
 #include "reconcilers/kubernetes/manifests/pod.h"
+#include "reconcilers/kubernetes/platform/budget.h"
 #include "reconcilers/kubernetes/platform/volumes.h"
 #include "reconcilers/nodes/volumes/adoption.h"
 #include "reconcilers/plan/kill_intent.h"
@@ -81,6 +82,8 @@ Status status_of_pod(const Round& round, const Subject& subject, const Pod& pod)
                         : end,
             pod.reason, pod.message};
   }
+  if (pod.is_copy && pod.phase == "Running" && subject.node.readdressed_seq() > task.launch_seq())
+    return {model::TASK_STATE_GONE, "Restored", "Its Pod was restored from a backup, with its former address."};
   // Once it may have started unseen, only its kubelet can tell its end.
   const bool is_waiting = pod.phase == "Pending" && task.state() != model::TASK_STATE_UNREACHABLE;
   if (is_waiting && !pod.meta.is_deleted && lacks_a_claim(round, pod) &&
@@ -130,17 +133,21 @@ Status status_of_task(const Round& round, const Subject& subject) {
   return {model::TASK_STATE_GONE, "PodDeleted", "Its Pod was deleted."};
 }
 
+/// Some backup tools fill a volume from an init container of the Pod that they have restored.
+bool restores_data(const Pod& pod) { return pod.is_copy && pod.has_init_containers && pod.phase == "Pending"; }
+
 /// A live Pod of a task that is not the node's, or that the log takes for ended.
 const Pod* find_stray(const Subject& subject) {
   const Pod* pod = subject.site.pod;
-  if (pod == nullptr || pod->task.empty() || pod->has_ended() || pod->meta.is_deleted) return nullptr;
+  if (pod == nullptr || pod->task.empty() || pod->has_ended() || pod->meta.is_deleted || restores_data(*pod))
+    return nullptr;
   return pod->task == subject.node.task().task_id() && state::may_run(subject.node) ? nullptr : pod;
 }
 
 /// After a restore of the log, a Pod may be of a launch that the log has lost.
 bool may_adopt(const Round& round, const Subject& subject, const Pod& pod) {
   const auto id = model::parse_id(pod.task);
-  return id && !round.context.journal.made(pod.task) && pod.task != subject.node.task().task_id() &&
+  return id && !pod.is_copy && !round.context.journal.made(pod.task) && pod.task != subject.node.task().task_id() &&
          reconcile::owner_of_task(round.fleet(), *id, subject.node.place().agent_id()) == reconcile::TaskOwner::kNode;
 }
 
@@ -185,6 +192,20 @@ bool waits_for_drain_to_notice(Round& round, const Subject& subject) {
          round.waited_for(subject.place() + " drained") < std::chrono::seconds{10};
 }
 
+/// What the kubelet has started again after the task's end serves nobody yet, and needs no time to stop.
+std::string remove_pod(Round& round, const Pod& pod) {
+  const bool is_starting = pod.restarts_itself && pod.has_ended();
+  return round.remove(Kind::kPod, pod.meta,
+                      is_starting ? std::optional<Duration>(std::chrono::seconds{1}) : std::nullopt);
+}
+
+/// It lets the container become ready again (manifests/pod.cc).
+std::string count_restarts(Round& round, const Pod& pod) {
+  const boost::json::object annotations{{kRestartsAnnotation, std::to_string(pod.restarts)}};
+  return obstacle_in(round.writes.patch(round.cluster, Kind::kPod, pod.meta,
+                                        {{"metadata", boost::json::object{{"annotations", annotations}}}}));
+}
+
 std::string launch_task(Round& round, const Subject& subject, const Ground& ground, const model::LaunchSpec& launch) {
   const Site& site = subject.site;
   if (!ground.is_ready || has_outdated_rival(round, subject)) return ground.obstacle;
@@ -204,7 +225,7 @@ std::string launch_task(Round& round, const Subject& subject, const Ground& grou
             ? secret_manifest(owner, subject.node, launch, Kind::kBudget, budget == nullptr ? nullptr : &budget->meta)
             : secret_manifest(owner, subject.node, launch, Kind::kService, &site.service->meta)));
   }
-  if (site.pod != nullptr) return round.remove(Kind::kPod, site.pod->meta);
+  if (site.pod != nullptr) return remove_pod(round, *site.pod);
   if (waits_for_drain_to_notice(round, subject)) return {};
   if (site.growth != nullptr || (has_volume(subject.cluster, subject.node) && !has_safe_claim(site))) return {};
   const auto affinity = affinity_of(owner, subject.node, round.fleet().head, round.cache.machines);
@@ -214,11 +235,15 @@ std::string launch_task(Round& round, const Subject& subject, const Ground& grou
       round.cluster, Kind::kPod, task_manifest(of, launch, snapshot_folder_of(round, subject), ground.snapshot_claim)));
 }
 
-/// One that has ended stays for its log until the next launch, unless it keeps a deleted claim from going.
+/// One that has ended stays for its log until the next launch, unless it keeps a deleted claim or a drain from going
+/// on.
 bool is_in_the_way(const Round& round, const Subject& subject, const Pod& pod) {
   if (pod.task.empty()) return pod.has_ended() || !state::shall_run(subject.cluster, subject.node);
   if (!pod.has_ended()) return find_stray(subject) != nullptr;
   if (round.context.failures.is_being_read(pod.task) || state::may_run(subject.node)) return false;
+  const Machine* machine = round.cache.machines.find({}, pod.machine);
+  const bool is_drained_there = machine != nullptr && is_drained(round.options, *machine);
+  if (pod.restarts_itself && (is_drained_there || !state::shall_run(subject.cluster, subject.node))) return true;
   return subject.site.claim != nullptr && subject.site.claim->meta.is_deleted;
 }
 
@@ -231,7 +256,9 @@ void add_task_news(Round& round, const Subject& subject, Events& events) {
     return;
   }
   Status status = status_of_task(round, subject);
-  if (status.state == task.state()) {
+  const Pod* pod = subject.site.pod;
+  const bool was_restarted = status.state == model::TASK_STATE_RUNNING && pod->restarts > task.restarts();
+  if (status.state == task.state() && !was_restarted) {
     if (const Pod* stray = find_stray(subject)) add_stray_news(round, subject, *stray, events);
     return;
   }
@@ -244,8 +271,11 @@ void add_task_news(Round& round, const Subject& subject, Events& events) {
   change.set_state(status.state);
   change.set_reason(std::move(status.reason));
   change.set_message(std::move(status.message));
+  if (was_restarted) {
+    change.set_restarts(pod->restarts);
+    change.set_message("It crashed, and the kubelet has started it again.");
+  }
   if (!model::is_terminal(status.state)) return;
-  const Pod* pod = subject.site.pod;
   if (pod != nullptr && pod->task == task.task_id()) change.set_ended_at_us(to_us(pod->ended_at));
   round.launches.erase(task.task_id());
   round.writes.remove(round.cluster, Kind::kSecret,
@@ -257,8 +287,12 @@ std::string tend_task(Round& round, const Subject& subject, const Ground& ground
   const auto launch = round.launches.find(subject.node.task().task_id());
   if (launch != round.launches.end()) return launch->second ? launch_task(round, subject, ground, *launch->second) : "";
   if (pod == nullptr) return {};
-  if (is_in_the_way(round, subject, *pod)) return round.remove(Kind::kPod, pod->meta);
+  if (is_in_the_way(round, subject, *pod)) return remove_pod(round, *pod);
+  if (restores_data(*pod)) return "A backup tool is restoring its Pod. " + pod->obstacle;
   if (pod->task != subject.node.task().task_id() || pod->has_ended()) return {};
+  const bool is_uncounted = pod->counted_restarts < pod->restarts && pod->restarts <= subject.node.task().restarts();
+  if (is_uncounted && ground.allows_no_eviction && !subject.node.task().kill_intended())
+    return count_restarts(round, *pod);
   if (pod->phase == "Pending" && lacks_a_claim(round, *pod)) round.waited_for(lost_claim_of(*pod));
   if (pod->phase == "Pending" && !pod->machine.empty() && pod->obstacle.empty()) round.waited_for(creation_of(*pod));
   if (!subject.node.task().kill_intended()) return pod->obstacle;
@@ -269,14 +303,25 @@ void note_remark(Round& round, const Pod& pod, std::string_view remark) {
   if (remark.contains("secret \"" + object_name(pod.task) + "\" not found")) round.waited_for(lost_secret_of(pod));
 }
 
-void kill_task(Round& round, const std::string& task_id) {
+bool is_usable(const Cache& cache, const loop::Failures& failures, const Subject& subject) {
+  const state::Node& node = subject.node;
+  // The next Pod takes the failed one's place, and its log is gone with it.
+  if (!state::is_reserved(node) || failures.is_being_read(node.task().task_id())) return false;
+  if (node.removing() || subject.cluster.phase() == state::CLUSTER_PHASE_DELETING) return true;
+  if (find_stray(subject) != nullptr || (subject.site.pod != nullptr && restores_data(*subject.site.pod))) return false;
+  return !is_stranded(cache, subject.cluster, node, subject.site);
+}
+
+void kill_task(Round& round, const std::string& task_id, bool is_repeated) {
   round.launches.erase(task_id);
   const state::Cluster* cluster = round.fleet().find_cluster(round.cluster);
   const state::Node* node = cluster == nullptr ? nullptr : state::find_node_by_task(*cluster, task_id);
   const auto grace = node == nullptr ? std::nullopt : state::shortened_proxy_grace(*cluster, *node);
+  const bool is_member = node != nullptr && state::is_joined(*node);
+  const Writes::By by = is_member ? way_to_stop(round, *cluster, is_repeated) : Writes::By::kDeletion;
   for (const Pod* pod : round.cache.pods.of(round.cluster + ".")) {
     if (pod->task == task_id && pod == site_of(round.cache, pod->meta.place).pod)
-      round.writes.remove_at_once(round.cluster, Kind::kPod, pod->meta, grace);
+      round.writes.stop_at_once(round.cluster, pod->meta, by, grace);
   }
 }
 

@@ -13,7 +13,10 @@ void add_task_news(Round& round, const Subject& subject, Events& events);
 std::string tend_task(Round& round, const Subject& subject, const Ground& ground);
 
 /// The effect of a TaskKillIntended.
-void kill_task(Round& round, const std::string& task_id);
+void kill_task(Round& round, const std::string& task_id, bool is_repeated);
+
+/// A task that nothing else is in the way of can start on the node's place, or that place can be released.
+bool is_usable(const Cache& cache, const loop::Failures& failures, const Subject& subject);
 
 /// What Kubernetes says of a pending Pod may show that it can never start.
 void note_remark(Round& round, const Pod& pod, std::string_view remark);

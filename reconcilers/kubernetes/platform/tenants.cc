@@ -5,36 +5,12 @@
 #include "core/base/json_reading.h"
 #include "core/state/node_facts.h"
 #include "reconcilers/kubernetes/manifests/overlay.h"
-#include "reconcilers/kubernetes/manifests/place.h"
 #include "reconcilers/kubernetes/manifests/tenant.h"
+#include "reconcilers/kubernetes/platform/budget.h"
 #include "reconcilers/kubernetes/platform/volumes.h"
 
 namespace esaas::kubernetes {
 namespace {
-
-void declare(Round& round, Kind kind, const Store<Declared>& store, boost::json::object manifest, Ground& ground) {
-  const Declared* present =
-      store.find(text_at(manifest, {"metadata", "namespace"}), text_at(manifest, {"metadata", "name"}));
-  if (present != nullptr && is_same_spec(present->spec, manifest.at("spec"))) return;
-  const Reply& answer = present == nullptr
-                            ? round.writes.create(round.cluster, kind, manifest)
-                            : round.writes.replace(round.cluster, kind, present->meta, std::move(manifest));
-  // A quota or a policy that differs is still one. A budget that is too low would let an eviction through.
-  if (present == nullptr || kind == Kind::kBudget) ground.is_ready = false;
-  if (ground.obstacle.empty()) ground.obstacle = obstacle_in(answer);
-}
-
-/// No fewer than can be healthy at once, so that the budget never has one to spare.
-std::size_t pods_to_guard(const Round& round, const state::Cluster& cluster) {
-  std::set<std::string_view> places;
-  for (const state::Node& node : cluster.nodes()) {
-    if (round.is_here(node.place().agent_id())) places.insert(node.place().volume_id());
-  }
-  for (const Pod* pod : round.cache.pods.of(round.cluster + ".")) {
-    if (pod->purpose == kTaskPurpose) places.insert(pod->meta.place);
-  }
-  return places.size();
-}
 
 /// A deleted claim stays for as long as any Pod of the tenant has it, and no new Pod may use it. So the volume is given
 /// to a claim of another name.
@@ -60,15 +36,34 @@ void tend_snapshot_folder(Round& round, const Owner& owner, Ground& ground) {
 
 }  // namespace
 
+bool declare(Round& round, Kind kind, const Store<Declared>& store, boost::json::object manifest, Ground& ground) {
+  const Declared* present =
+      store.find(text_at(manifest, {"metadata", "namespace"}), text_at(manifest, {"metadata", "name"}));
+  if (present != nullptr && is_same_spec(present->spec, manifest.at("spec"))) return true;
+  const Reply& answer = present == nullptr
+                            ? round.writes.create(round.cluster, kind, manifest)
+                            : round.writes.replace(round.cluster, kind, present->meta, std::move(manifest));
+  // A quota or a policy that differs is still one.
+  if (present == nullptr) ground.is_ready = false;
+  if (ground.obstacle.empty()) ground.obstacle = obstacle_in(answer);
+  return false;
+}
+
+std::string why_foreign(const Namespace& space) {
+  std::string why =
+      "Namespace " + space.meta.name + " is not this installation's: set another kubernetes.namespace_prefix.";
+  if (space.meta.installation.empty()) return why;
+  return why + " If the log of the installation that made it is lost: esaas installation take-over " +
+         space.meta.installation;
+}
+
 Ground tend_ground(Round& round, const state::Cluster& cluster) {
   const Owner owner = round.owner_of(cluster);
   const std::string name = owner.space();
   const Namespace* space = round.cache.namespaces.find({}, name);
   if (space == nullptr)
     return {.obstacle = obstacle_in(round.writes.create(round.cluster, Kind::kNamespace, namespace_manifest(owner)))};
-  if (space->meta.installation != round.cache.installation) {
-    return {.obstacle = "Namespace " + name + " is not this installation's: set another kubernetes.namespace_prefix."};
-  }
+  if (space->meta.installation != round.cache.installation) return {.obstacle = why_foreign(*space)};
   if (space->meta.is_deleted)
     return {.obstacle = "Namespace " + name + " is being deleted. It is created again afterwards, with its volumes."};
   Ground ground{.space = space, .is_ready = true};
@@ -82,15 +77,9 @@ Ground tend_ground(Round& round, const state::Cluster& cluster) {
   declare(round, Kind::kQuota, round.cache.quotas, quota_manifest(owner, limit), ground);
   for (boost::json::object& policy : policy_manifests(owner))
     declare(round, Kind::kPolicy, round.cache.policies, std::move(policy), ground);
-  if (const std::size_t pods = pods_to_guard(round, cluster); pods > 0)
-    declare(round, Kind::kBudget, round.cache.budgets, budget_manifest(owner, pods), ground);
+  tend_budget(round, cluster, ground);
   if (!round.options.snapshot_storage_class.empty()) tend_snapshot_folder(round, owner, ground);
   return ground;
-}
-
-void drop_budget(Round& round) {
-  for (const Declared* budget : round.cache.budgets.of(round.cluster + "."))
-    round.writes.remove(round.cluster, Kind::kBudget, budget->meta);
 }
 
 }  // namespace esaas::kubernetes

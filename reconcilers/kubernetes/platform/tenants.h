@@ -9,13 +9,17 @@ namespace esaas::kubernetes {
 struct Ground {
   const Namespace* space = nullptr;  ///< null: nothing can be created in it
   bool is_ready = false;             ///< for Pods
+  bool allows_no_eviction = false;
   std::string obstacle = {};
   std::string snapshot_claim = {};
 };
 
 Ground tend_ground(Round& round, const state::Cluster& cluster);
 
-/// Of a cluster that has no place here any more.
-void drop_budget(Round& round);
+/// Creates or replaces the object. True when the cache shows it as declared.
+bool declare(Round& round, Kind kind, const Store<Declared>& store, boost::json::object manifest, Ground& ground);
+
+/// Why nothing can be created in a namespace of another installation, or of none.
+std::string why_foreign(const Namespace& space);
 
 }  // namespace esaas::kubernetes

@@ -64,7 +64,7 @@ std::string tend_claim(Round& round, const Site& site, json::object manifest, bo
   annotations_in(manifest)[kClaimAnnotation] = digest;
   const bool is_unserved = site.volume == nullptr && site.claim != nullptr && site.claim->volume.empty();
   if (may_be_empty && is_unserved && site.claim->digest != digest) return round.remove(Kind::kClaim, site.claim->meta);
-  if (site.volume != nullptr ? site.volume->policy != kRetain : may_be_empty && site.claim != nullptr)
+  if (site.volume != nullptr ? site.volume->policy != kRetain : site.claim != nullptr)
     return retain_volume(round, site);
   if (site.volume == nullptr)
     return may_be_empty ? obstacle_in(round.writes.create(round.cluster, Kind::kClaim, manifest)) : "";
@@ -82,6 +82,12 @@ std::string tend_claim(Round& round, const Site& site, json::object manifest, bo
     return obstacle_in(round.writes.create(round.cluster, Kind::kClaim, manifest));
   }
   if (site.claim->meta.is_deleted) return round.remove(Kind::kClaim, site.claim->meta);
+  // Either may be the one that is wanted.
+  if (site.claim->is_bound && site.claim->volume != volume.meta.name) {
+    return "Claim " + space + "/" + name + " is bound to volume " + site.claim->volume +
+           ", and the node's own volume " + volume.meta.name +
+           " still exists. Delete the claim to go on with the node's own, or that volume to use the other.";
+  }
   if (site.claim->is_bound || volume.claim_uid == site.claim->meta.uid) return {};
   return volume.claim_uid.empty() ? "" : free_for_new_claim(round, site, space, name);
 }

@@ -28,14 +28,28 @@ Reflector::Reflector(Link& link, AnyStore& store, std::string target, std::uint6
       seed_(seed),
       backoff_(std::chrono::milliseconds{500}, std::chrono::seconds{15}, seed) {}
 
+void Reflector::retarget(std::string target) {
+  target_ = std::move(target);
+  ++targets_before_;
+  revision_.clear();
+  is_busy_ = is_current_ = false;
+}
+
 void Reflector::settle(Time now) {
   if (is_busy_ || now < not_before_) return;
   is_busy_ = true;
+  const auto is_wanted = [this, asked = targets_before_] { return asked == targets_before_; };
   if (revision_.empty()) {
     store_.begin_list();
     return list_in_pages(link_, target_,
-                         {.item = [this](const boost::json::value& item) { store_.add_to_list(item); },
-                          .done = std::bind_front(&Reflector::listed, this)});
+                         {.item =
+                              [this, is_wanted](const boost::json::value& item) {
+                                if (is_wanted()) store_.add_to_list(item);
+                              },
+                          .done =
+                              [this, is_wanted](const Reply& reply, const std::string& revision, Time at) {
+                                if (is_wanted()) listed(reply, revision, at);
+                              }});
   }
   began_at_ = now;
   rest_.clear();
@@ -46,7 +60,10 @@ void Reflector::settle(Time now) {
   link_.watch(
       target_ + "watch=true&allowWatchBookmarks=true&timeoutSeconds=" + seconds +
           "&resourceVersion=" + percent_encode(revision_),
-      [this](std::string_view piece, Time) { return read(piece); }, std::bind_front(&Reflector::ended, this));
+      [this, is_wanted](std::string_view piece, Time) { return is_wanted() && read(piece); },
+      [this, is_wanted](const Reply& reply, Time at) {
+        if (is_wanted()) ended(reply, at);
+      });
 }
 
 std::optional<Time> Reflector::next() const { return is_busy_ ? std::nullopt : std::optional(not_before_); }

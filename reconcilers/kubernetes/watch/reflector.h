@@ -19,6 +19,8 @@ class Reflector {
   Reflector(const Reflector&) = delete;
   Reflector& operator=(const Reflector&) = delete;
 
+  /// Lists anew. What is under way for the former target is ignored.
+  void retarget(std::string target);
   /// Lists or watches, if that is due.
   void settle(Time now);
   [[nodiscard]] std::optional<Time> next() const;
@@ -37,7 +39,8 @@ class Reflector {
 
   Link& link_;
   AnyStore& store_;
-  const std::string target_;
+  std::string target_;
+  std::uint32_t targets_before_ = 0;
   const std::uint64_t seed_;
   Backoff backoff_;
   std::string revision_;        // empty: it has to list

@@ -33,11 +33,23 @@ json::object& metadata_of(json::object& manifest) {
   return metadata.is_object() ? metadata.get_object() : metadata.emplace_object();
 }
 
-Call deletion_of(Kind kind, const Meta& present, std::optional<Duration> grace = std::nullopt) {
+json::object deletion_options(const Meta& present, std::optional<Duration> grace) {
   json::object options;
   if (grace) options["gracePeriodSeconds"] = *grace / std::chrono::seconds{1};
   if (!present.uid.empty()) options["preconditions"] = json::object{{"uid", present.uid}};
-  return {"DELETE", path_of_object(kind, present), serialize(options)};
+  return options;
+}
+
+Call deletion_of(Kind kind, const Meta& present, std::optional<Duration> grace) {
+  return {"DELETE", path_of_object(kind, present), serialize(deletion_options(present, grace))};
+}
+
+Call eviction_of(const Meta& pod, std::optional<Duration> grace) {
+  const json::object eviction{{"apiVersion", "policy/v1"},
+                              {"kind", "Eviction"},
+                              {"metadata", json::object{{"name", pod.name}, {"namespace", pod.space}}},
+                              {"deleteOptions", deletion_options(pod, grace)}};
+  return {"POST", path_of_object(Kind::kPod, pod) + "/eviction", serialize(eviction)};
 }
 
 }  // namespace
@@ -60,14 +72,20 @@ const Reply& Writes::patch(const std::string& cluster, Kind kind, const Meta& pr
   return send(cluster, path, {"PATCH", path, serialize(changes)});
 }
 
-const Reply& Writes::remove(const std::string& cluster, Kind kind, const Meta& present) {
+const Reply& Writes::remove(const std::string& cluster, Kind kind, const Meta& present, std::optional<Duration> grace) {
   if (present.is_deleted) return last_answer(kind, present.space, {});
-  return send(cluster, path_of_object(kind, present), deletion_of(kind, present));
+  return send(cluster, path_of_object(kind, present), deletion_of(kind, present, grace));
 }
 
-void Writes::remove_at_once(const std::string& cluster, Kind kind, const Meta& present, std::optional<Duration> grace) {
-  if (present.is_deleted) return;
-  send(cluster, path_of_object(kind, present), deletion_of(kind, present, grace), When::kAtOnce);
+void Writes::stop_at_once(const std::string& cluster, const Meta& pod, By by, std::optional<Duration> grace) {
+  if (pod.is_deleted) return;
+  send(cluster, path_of_object(Kind::kPod, pod),
+       by == By::kEviction ? eviction_of(pod, grace) : deletion_of(Kind::kPod, pod, grace), When::kAtOnce);
+}
+
+bool Writes::is_unsettled(Kind kind, const Meta& meta) const {
+  const auto found = attempts_.find(path_of_object(kind, meta));
+  return found != attempts_.end() && (found->second.is_under_way || found->second.is_resting);
 }
 
 const Reply& Writes::last_answer(Kind kind, const std::string& space, const std::string& name) const {
@@ -79,7 +97,8 @@ const Reply& Writes::last_answer(Kind kind, const std::string& space, const std:
 const Reply& Writes::send(const std::string& cluster, const std::string& object, Call call, When when) {
   Attempt& attempt = attempts_[object];
   if (attempt.is_under_way) return attempt.answer;
-  if (attempt.method != call.method) attempt = {.cluster = cluster, .method = call.method};
+  if (std::string request = call.method + call.target; attempt.request != request)
+    attempt = {.cluster = cluster, .request = std::move(request)};
   if (attempt.is_resting) return attempt.answer;
   attempt.cluster = cluster;
   attempt.is_under_way = true;

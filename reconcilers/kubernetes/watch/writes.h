@@ -28,13 +28,16 @@ class Writes {
   const Reply& create(const std::string& cluster, Kind kind, const boost::json::object& manifest);
   const Reply& replace(const std::string& cluster, Kind kind, const Meta& present, boost::json::object manifest);
   const Reply& patch(const std::string& cluster, Kind kind, const Meta& present, boost::json::object changes);
-  const Reply& remove(const std::string& cluster, Kind kind, const Meta& present);
+  const Reply& remove(const std::string& cluster, Kind kind, const Meta& present,
+                      std::optional<Duration> grace = std::nullopt);
   /// For a kill whose intent is durable. It must not wait for later events: what it was decided on would be older then.
   /// `grace` replaces that of the Pod.
-  void remove_at_once(const std::string& cluster, Kind kind, const Meta& present,
-                      std::optional<Duration> grace = std::nullopt);
+  enum class By : bool { kDeletion, kEviction };
+  void stop_at_once(const std::string& cluster, const Meta& pod, By by, std::optional<Duration> grace);
 
   [[nodiscard]] const Reply& last_answer(Kind kind, const std::string& space, const std::string& name) const;
+  /// The cache may not show the outcome of a write to that object.
+  [[nodiscard]] bool is_unsettled(Kind kind, const Meta& meta) const;
   /// The watch has told of the object.
   void seen(Kind kind, const Meta& meta);
   void settle(Time now);
@@ -43,7 +46,7 @@ class Writes {
  private:
   struct Attempt {
     std::string cluster;
-    std::string method;
+    std::string request;  ///< its method and target
     Reply answer = {};
     std::uint32_t failures = 0;
     bool is_under_way = false;

@@ -132,7 +132,7 @@ void Evacuations::compare(const std::map<std::string, bool, std::less<>>& is_dra
   }
   const auto known = journal_.state().head.evacuations();
   for (const state::Evacuation& one : known) {
-    if (model::is_scheduled(one.agent_id())) continue;
+    if (!model::platform_kind_at(one.agent_id()).makes_offers) continue;
     // It is expected to be away.
     if (one.has_downtime() && one.downtime().stage() != model::AGENT_STAGE_OVERDUE) continue;
     const auto agent = is_drained.find(one.agent_id());

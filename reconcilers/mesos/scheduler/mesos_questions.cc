@@ -13,7 +13,7 @@ namespace {
 /// Its task may be alive; or it ended on the agent where the node's data is, and the answer tells whether an operator
 /// has declared that agent gone meanwhile: nothing else would.
 bool is_worth_asking(const state::Node& node) {
-  if (model::is_scheduled(node.task().agent_id())) return false;
+  if (!model::platform_kind_at(node.task().agent_id()).makes_offers) return false;
   if (model::may_be_alive(node.task().state())) return true;
   return node.has_task() && node.place_status() == state::PLACE_STATUS_RESERVED &&
          node.place().agent_id() == node.task().agent_id();
@@ -60,14 +60,14 @@ void MesosQuestions::ask_about_all(Time now) {
     for (const state::Rehearsal& rehearsal : cluster.rehearsals()) ask_about_task(rehearsal.node());
     for (const state::Node& node : cluster.nodes()) {
       ask_about_task(node);
-      if (model::is_scheduled(node.place())) continue;
+      if (!model::platform_kind(node.place()).makes_offers) continue;
       for (std::string& id : open_operations(node, durable)) {
         operations.push_back({std::move(id), node.place().agent_id()});
       }
     }
   }
   for (const auto& release : journal_.state().head.orphan_releases()) {
-    if (release.seq() > durable || model::is_scheduled(release.agent_id())) continue;
+    if (release.seq() > durable || !model::platform_kind_at(release.agent_id()).makes_offers) continue;
     operations.push_back({release.unreserve_operation(), release.agent_id()});
   }
   send_all(tasks_.begin(std::move(tasks), now));

@@ -140,6 +140,8 @@ bool ReservedPlaces::adopt(const reconcile::Offer& agent, const ReservedPart& pa
   payload.set_node(node->name());
   *payload.mutable_place() = *place;
   payload.set_why(why_adopted(*node));
+  if (reconcile::origin_of(journal_.state().head, *model::parse_id(part.place)) == reconcile::Origin::kTakenOver)
+    payload.set_has_run(true);
   journal_.append(part.cluster, {std::move(event)}, event::ACTOR_KIND_CONTROLLER, journal_.cause_of(part.cluster), now);
   return true;
 }

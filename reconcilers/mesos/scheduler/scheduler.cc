@@ -139,9 +139,9 @@ loop::Capacity Scheduler::capacity_for(const state::Cluster& cluster) const {
   return {.ledger = audit_.lines_of(cluster.name()), .refusal = offers_.refusal_of(role), .claims = &offers_.claims()};
 }
 
-const reconcile::OfferSet& Scheduler::offers_for(const state::Cluster& cluster) const {
+const reconcile::OfferSet* Scheduler::offers_for(const state::Cluster& cluster) const {
   const auto& pool = offers_.pool();
-  return subscription_.connected ? pool.of_role(model::role_of_tenant(cluster.tenant())) : pool.none();
+  return subscription_.connected ? &pool.of_role(model::role_of_tenant(cluster.tenant())) : &pool.none();
 }
 
 std::string Scheduler::role_of(const std::string& cluster) const {

@@ -42,7 +42,7 @@ class Scheduler final : public loop::Platform {
   void after_plans(Time now) override;
   [[nodiscard]] std::optional<Time> next() const override;
   [[nodiscard]] loop::Capacity capacity_for(const state::Cluster& cluster) const override;
-  [[nodiscard]] const reconcile::OfferSet& offers_for(const state::Cluster& cluster) const override;
+  [[nodiscard]] const reconcile::OfferSet* offers_for(const state::Cluster& cluster) const override;
   Effect prepare(const std::string& cluster, const std::vector<event::Event>& intents) override;
   void planned(const std::string& cluster, const reconcile::OfferSet& seen, Time now) override;
   void forget(const std::string& cluster) override { offers_.forget(cluster); }

@@ -38,7 +38,7 @@ void TaskReports::begin(Time away_since, Time now) {
   started_at_ = now;
   subscription_.ends_are_known = std::ranges::none_of(journal_.state().clusters, [](const auto& item) {
     return std::ranges::any_of(item.second.nodes(), [](const state::Node& node) {
-      return model::may_be_alive(node.task().state()) && !model::is_scheduled(node.task().agent_id());
+      return model::may_be_alive(node.task().state()) && model::platform_kind_at(node.task().agent_id()).makes_offers;
     });
   });
 }

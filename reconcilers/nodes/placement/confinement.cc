@@ -115,7 +115,7 @@ std::string confined_command(const std::string& command, const state::Isolation&
 }
 
 void confine(const View& view, bool is_engine, event::TaskLaunchIntended& launch) {
-  if (model::is_scheduled(launch.agent_id())) {
+  if (model::platform_kind_at(launch.agent_id()).isolates_tasks) {
     launch.mutable_launch()->set_in_pod(true);
     return launch.mutable_inputs()->set_confined(true);
   }

@@ -10,7 +10,7 @@
 #include "core/model/resources.h"
 #include "core/state/fleet_state.h"
 #include "core/state/following.h"
-#include "reconcilers/nodes/placement/own_offers.h"
+#include "reconcilers/nodes/placement/usable_place.h"
 #include "reconcilers/nodes/placement/zone_spread.h"
 #include "reconcilers/nodes/rules/operation_rules.h"
 #include "reconcilers/plan/facts/other_copy.h"
@@ -97,7 +97,7 @@ class Chooser {
     spread_.add(node, *chosen);
     if (region_.empty()) region_ = offer.region;
     const ChosenDisk disk = *choose_disk(offer, demand.disk_type, node.resources().disk_mib());
-    PlannedPlace planned{&node, place_on(view_.cluster(), offer, node.resources(), disk), *chosen, basis(tally)};
+    PlannedPlace planned{&node, place_on(view_.cluster(), offer, node.resources(), disk), offer.id, basis(tally)};
     planned.place.set_transient(is_transient(node));
     if (judged.revocable_parts_of(*chosen) > 0) {
       *planned.place.mutable_revocable() = revocable_of(node.resources(), revocable_parts(offer, node.resources()));
@@ -262,15 +262,12 @@ void hold_for_refusal(const View& view, Draft& draft, const Node& node) {
 
 /// The platform's scheduler chooses the machine, and is given the constraints. Every node gets a lasting place there,
 /// since its address has to exist before its task does.
-std::optional<PlannedPlace> place_in_room(const View& view, Draft& draft, const Node& node) {
-  const auto room = find_room(view, draft, view.cluster().spec().platform());
-  if (!room) {
-    hold_for_platform(view, draft, node);
-    return std::nullopt;
-  }
-  draft.use(*room);
-  const ChosenDisk disk{.mib = node.resources().disk_mib()};
-  return PlannedPlace{&node, place_on(view.cluster(), view.input().offers[*room], node.resources(), disk), *room, {}};
+std::optional<PlannedPlace> ask_for_place(const View& view, Draft& draft, const Node& node) {
+  const std::string_view platform = model::platform_of(view.cluster().spec());
+  if (view.input().ready.platforms.contains(platform))
+    return PlannedPlace{&node, model::unscheduled_place(platform, node.resources()), {}, {}};
+  hold_for_platform(view, draft, node);
+  return std::nullopt;
 }
 
 /// Clients and silent proxies go on using an address that a cluster has left. If every cluster took the lowest ports,
@@ -335,7 +332,8 @@ model::Place place_on(const state::Cluster& cluster, const Offer& offer, const m
 }
 
 bool has_room_for_replacement(const View& view, Draft& draft, const Node& old, RefusalTally& tally) {
-  if (view.cluster().spec().has_platform()) return true;  // only a Pod that waits makes a Kubernetes add machines
+  // Only a request that waits makes a scheduler's autoscaler add a machine.
+  if (!model::platform_kind(view.cluster().spec()).makes_offers) return true;
   const model::NodeGroup* group = state::find_group(view.cluster().spec(), old.group());
   Node wanted;
   wanted.set_group(old.group());
@@ -363,9 +361,8 @@ std::vector<PlannedPlace> choose_places(const View& view, Draft& draft, Companio
       if (!may_be_placed(view, draft, node)) continue;
       if (keeps_nothing && !may_launch(view, draft, {node, planned})) continue;
       if (view.is_companion(node) && !view.is_proxy(node) && !may_start(view, draft, node)) continue;
-      const bool is_scheduled = view.cluster().spec().has_platform();
-      if (!chooser && !is_scheduled) chooser.emplace(view, draft);
-      if (auto place = is_scheduled ? place_in_room(view, draft, node) : chooser->place(node))
+      if (!chooser && model::platform_kind(view.cluster().spec()).makes_offers) chooser.emplace(view, draft);
+      if (auto place = chooser ? chooser->place(node) : ask_for_place(view, draft, node))
         planned.push_back(std::move(*place));
     }
   }

@@ -16,7 +16,7 @@ using state::Node;
 
 /// The first of its nodes that waits and may be anywhere: which agents suit the others, only their offers tell.
 const Node* node_to_claim_for(const Cluster& cluster) {
-  if (cluster.spec().has_platform()) return nullptr;
+  if (!model::platform_kind(cluster.spec()).makes_offers) return nullptr;
   for (const Node& node : cluster.nodes()) {
     const model::NodeGroup* group = state::find_group(cluster.spec(), node.group());
     const bool is_free_to_go = group != nullptr && group->constraints().empty() && group->disk_type().empty();

@@ -117,7 +117,7 @@ class NetworkTrial {
     if (members.empty()) return give_up("No node of the cluster has joined.");
     auto node = place_probe(target_);
     if (!node) return;
-    if (model::is_scheduled(node->place)) node->place.clear_address();  // the platform gives it one
+    if (model::platform_kind(node->place).isolates_tasks) node->place.clear_address();  // the platform gives it one
     model::LaunchSpec spec = es::listening_probe(target_, members, node->place.transport_port());
     start_temporary_node(view_, draft_, operation_, std::move(*node), {}, {}, std::move(spec));
   }

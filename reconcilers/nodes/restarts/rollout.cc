@@ -16,6 +16,7 @@
 #include "reconcilers/nodes/restarts/rehearsal.h"
 #include "reconcilers/nodes/rules/calendar_rules.h"
 #include "reconcilers/nodes/rules/node_rules.h"
+#include "reconcilers/nodes/rules/only_proxy.h"
 #include "reconcilers/nodes/rules/operation_rules.h"
 #include "reconcilers/nodes/rules/way_off_agent.h"
 #include "reconcilers/nodes/stopping/stop.h"
@@ -38,6 +39,7 @@ bool is_outdated(const View& view, const Node& node) {
   if (!may_run(node) || node.removing()) return false;
   if (stops_for_reboot(view, node) || restarts_elsewhere(view, node) || stops_to_grow(view.cluster(), node))
     return true;
+  if (has_foreign_key(view, node)) return true;
   if (is_up_to_date(view, node)) return false;
   // node_set.h starts another one beside it.
   return !view.has_kind(node) ||
@@ -55,6 +57,7 @@ bool is_stranger(const View& view, const Node& node) {
 std::string why_outdated(const View& view, const Node& node) {
   if (stops_for_reboot(view, node)) return "Its agent reboots.";
   if (restarts_elsewhere(view, node)) return "Its agent is being evacuated, and its volume can follow it.";
+  if (has_foreign_key(view, node)) return "It has the key of another installation.";
   if (node.readdressed_seq() > node.task().launch_seq()) return "Its address has changed.";
   const model::LaunchInputs wanted = state::wanted_inputs(view.cluster(), node);
   const model::LaunchInputs& runs = node.task().inputs();
@@ -248,6 +251,28 @@ void begin_restart(const View& view, Draft& draft, const Node& node, std::string
   if (stops_for_reboot(view, node)) payload.set_away_s(downtime_of(view, node).reboot_s());
   for (model::Figure& one : basis_of(view, node, rules_for(step))) *payload.add_basis() = std::move(one);
   draft.act(action::kBeginRestart, std::move(event));
+}
+
+void adopt_evictions(const View& view, Draft& draft) {
+  const state::FleetState* fleet = view.input().fleet;
+  if (fleet == nullptr || fleet->head.evacuations().empty() || view.cluster().has_full_restart()) return;
+  if (draft.has_action(action::kGiveUpLostPlace) || draft.has_action(action::kRemoveNodes)) return;
+  for (const Node& node : view.cluster().nodes()) {
+    if (phase_of(node) != NodePhase::kStopped || node.has_restart() || !was_evicted(view, node)) continue;
+    const model::AgentDowntime& downtime = downtime_of(view, node);
+    const auto is_its_cordon = [&](const state::Evacuation& one) {
+      return one.agent_id() == node.place().agent_id() && one.cause() == model::EVACUATION_CAUSE_CORDONED;
+    };
+    if (!downtime.follows_cordon() &&
+        !(node.place().roams() && std::ranges::any_of(fleet->head.evacuations(), is_its_cordon)))
+      continue;
+    event::Event event;
+    event::NodeRestartBegan& payload = *event.mutable_node_restart_began();
+    payload.set_node(node.name());
+    payload.set_why("A drain has evicted it.");
+    if (downtime.follows_cordon()) payload.set_away_s(downtime.reboot_s());
+    draft.act(action::kBeginRestart, std::move(event));
+  }
 }
 
 void reconcile_rollout(const View& view, Draft& draft) {

@@ -20,6 +20,9 @@ namespace esaas::reconcile {
 /// Begins the node's restart if the rules allow it, and holds otherwise. The rollout takes the further steps.
 void begin_restart(const View& view, Draft& draft, const state::Node& node, std::string why);
 
+/// Before the launches. The stop of a node that a drain has evicted becomes a restart, so that its shards wait for it.
+void adopt_evictions(const View& view, Draft& draft);
+
 void reconcile_rollout(const View& view, Draft& draft);
 
 }  // namespace esaas::reconcile

@@ -13,7 +13,7 @@ namespace esaas::reconcile {
 struct TemporaryNode {
   std::string name;
   model::Place place;
-  std::size_t offer = 0;
+  std::optional<std::size_t> offer = {};  ///< nothing on a platform that makes no offers
 };
 
 /// On an agent of the platform that the group's nodes may be on. It may have one of them already.

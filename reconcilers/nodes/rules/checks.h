@@ -21,5 +21,7 @@ Check health_known_unless_new, may_come_back, others_have_joined, masters_joined
 Check no_snapshot, no_primary_starts, another_copy_started, shards_assigned_again;
 Check versions_work_together, data_before_masters, plugins_were_installed;
 Check companion_at_a_time, another_proxy_serves;
+/// The part of no_snapshot that needs no further question to the cluster.
+std::optional<Refusal> refuse_known_snapshot(const View& view);
 
 }  // namespace esaas::reconcile::checks

@@ -10,6 +10,7 @@
 #include "reconcilers/before7/launch/drained_return.h"
 #include "reconcilers/before7/launch/quorum_check.h"
 #include "reconcilers/plan/facts/certificates.h"
+#include "reconcilers/plan/facts/downtime.h"
 #include "reconcilers/plan/facts/master_count.h"
 #include "reconcilers/plan/facts/votes.h"
 
@@ -167,13 +168,25 @@ std::optional<Refusal> keys_are_there(const View& view, const LaunchSubject& sub
   return refuse_lost_keys(view);
 }
 
+/// Nobody has judged the stop of an evicted node, so it starts again in place if the cluster turns out to need it.
+bool may_stay_evicted(const View& view, const Node& node, const model::AgentDowntime& downtime) {
+  if (view.now() >= from_us(node.task().state_since_at_us()) + std::chrono::seconds{downtime.reboot_s()}) return false;
+  if (view.fresh() != nullptr) return view.is_known_and_not_red();
+  const std::int64_t since_us = std::max(view.cluster().health_since_at_us(), node.task().state_since_at_us());
+  return view.now() < from_us(since_us) + view.with_slowness(view.settings().unanswered_max);
+}
+
 std::optional<Refusal> agent_stays_up(const View& view, const LaunchSubject& subject) {
   // A node that is resumed gets its place in the same plan as its launch.
   const model::Place* place = place_of(subject.node, subject.planned);
   const state::FleetState* fleet = view.input().fleet;
   if (place == nullptr || place->roams() || fleet == nullptr) return std::nullopt;
-  const state::Evacuation* agent = state::find_downtime(fleet->head, place->agent_id());
-  if (agent == nullptr || agent->downtime().stage() < model::AGENT_STAGE_STOPPING) return std::nullopt;
+  const state::Evacuation* agent = state::find_downtime(fleet->head, *place);
+  if (agent == nullptr) return std::nullopt;
+  const bool stays_down = agent->downtime().follows_cordon() && was_evicted(view, subject.node)
+                              ? may_stay_evicted(view, subject.node, agent->downtime())
+                              : agent->downtime().stage() >= model::AGENT_STAGE_STOPPING;
+  if (!stays_down) return std::nullopt;
   if (agent->downtime().follows_cordon())
     return Refusal{"Machine " + place->hostname() + " is drained. The node starts again when it is uncordoned.", {}};
   return Refusal{
@@ -230,7 +243,7 @@ bool may_launch(const View& view, Draft& draft, const LaunchSubject& subject) {
 const model::Place* place_of(const state::Node& node, std::span<const PlannedPlace> planned) {
   if (has_place(node)) return is_unscheduled(node) ? nullptr : &node.place();
   const auto found = std::ranges::find(planned, &node, &PlannedPlace::node);
-  return found == planned.end() || model::is_scheduled(found->place) ? nullptr : &found->place;
+  return found == planned.end() || !model::platform_kind(found->place).makes_offers ? nullptr : &found->place;
 }
 
 }  // namespace esaas::reconcile

@@ -11,8 +11,8 @@ namespace esaas::reconcile {
 /// A place that this plan has chosen and the state does not know yet.
 struct PlannedPlace {
   const state::Node* node = nullptr;
-  model::Place place;     ///< without a volume id until its event is made
-  std::size_t offer = 0;  ///< index of the offer
+  model::Place place;    ///< without a volume id until its event is made
+  std::string offer_id;  ///< empty on a platform that makes no offers
   std::vector<model::Figure> basis;
 };
 

@@ -1,8 +1,10 @@
 #include "reconcilers/nodes/rules/only_proxy.h"
 
+#include <algorithm>
 #include <chrono>
 
 #include "core/events/event.pb.h"
+#include "core/model/ids.h"
 #include "core/state/launch_inputs.h"
 #include "core/state/proxies.h"
 #include "core/state/security.h"
@@ -43,6 +45,13 @@ bool awaits_stand_in(const View& view, const Node& proxy) {
   const Node* stand_in = state::successor_of(view.cluster(), proxy);
   if (stand_in == nullptr) return waited(proxy) < kOffersArrive;
   return state::takes_requests(*stand_in) ? waited(*stand_in) < kGatewaysFindIt : waited(proxy) < kStandInJoins;
+}
+
+bool has_foreign_key(const View& view, const state::Node& node) {
+  const state::FleetState* fleet = view.input().fleet;
+  if (fleet == nullptr || fleet->head.taken_over().empty() || !view.is_proxy(node) || is_joined(node)) return false;
+  const auto id = model::parse_id(node.task().task_id());
+  return id && std::ranges::count(fleet->head.taken_over(), model::installation_of(id->incarnation)) > 0;
 }
 
 }  // namespace esaas::reconcile

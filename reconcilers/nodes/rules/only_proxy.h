@@ -11,4 +11,7 @@ bool stops_alone(const View& view, const state::Node& proxy);
 /// It is not to stop yet. The wait is short, since its work must not depend on a spare machine.
 bool awaits_stand_in(const View& view, const state::Node& proxy);
 
+/// A proxy of an installation that was taken over. It serves by its last list, and takes no orders from this one.
+bool has_foreign_key(const View& view, const state::Node& node);
+
 }  // namespace esaas::reconcile

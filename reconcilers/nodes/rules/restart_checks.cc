@@ -77,8 +77,7 @@ std::optional<Refusal> may_come_back(const View& view, const Node& node) {
       health_basis(view)};
 }
 
-std::optional<Refusal> no_snapshot(const View& view, const Node& node) {
-  if (!view.holds_data(node)) return std::nullopt;
+std::optional<Refusal> refuse_known_snapshot(const View& view) {
   const auto refusal = [](const std::string& name) {
     return Refusal{"Snapshot " + name + " is being taken: the shards on the node would be missing in it.", {}};
   };
@@ -86,12 +85,6 @@ std::optional<Refusal> no_snapshot(const View& view, const Node& node) {
     const auto& snapshots = view.fresh()->snapshots;
     const auto found = std::ranges::find(snapshots, "IN_PROGRESS", &SnapshotInfo::state);
     if (found != snapshots.end()) return refusal(found->repository + "/" + found->name);
-    // Somebody may take one by hand, or have cancelled the operation that takes it.
-    for (const std::string& repository : view.fresh()->repositories) {
-      if (asks_for_running_snapshots(view.fresh()->asked, repository)) continue;
-      return Refusal{"Elasticsearch has not reported yet whether a snapshot is being taken into " + repository + ".",
-                     {}};
-    }
   }
   for (const state::ElasticsearchRequest& request : view.cluster().requests()) {
     if (makes_snapshot(view, request)) return refusal(request.subject());
@@ -100,6 +93,17 @@ std::optional<Refusal> no_snapshot(const View& view, const Node& node) {
   for (const state::PolicyRun& run : view.cluster().policy_runs()) {
     if (!run.finished() && (run.policy() == kPolicySnapshots || run.policy() == state::kLifecycleSnapshot))
       return refusal(run.subject());
+  }
+  return std::nullopt;
+}
+
+std::optional<Refusal> no_snapshot(const View& view, const Node& node) {
+  if (!view.holds_data(node)) return std::nullopt;
+  if (auto refusal = refuse_known_snapshot(view); refusal || view.fresh() == nullptr) return refusal;
+  // Somebody may take one by hand, or have cancelled the operation that takes it.
+  for (const std::string& repository : view.fresh()->repositories) {
+    if (asks_for_running_snapshots(view.fresh()->asked, repository)) continue;
+    return Refusal{"Elasticsearch has not reported yet whether a snapshot is being taken into " + repository + ".", {}};
   }
   return std::nullopt;
 }
@@ -207,7 +211,8 @@ std::optional<Refusal> another_proxy_serves(const View& view, const Node& node) 
   // Where no other shall be, none can serve meanwhile.
   if (group->count() <= (node.removing() ? 0U : 1U)) return std::nullopt;
   const bool other = std::ranges::any_of(view.cluster().nodes(), [&](const Node& proxy) {
-    return &proxy != &node && proxy.group() == node.group() && !proxy.removing() && is_serving(view.cluster(), proxy);
+    return &proxy != &node && proxy.group() == node.group() && !proxy.removing() &&
+           (is_serving(view.cluster(), proxy) || (has_foreign_key(view, proxy) && !proxy.has_restart()));
   });
   if (other) return std::nullopt;
   return Refusal{"No other proxy serves the cluster's address now.", {}};

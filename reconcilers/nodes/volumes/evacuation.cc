@@ -40,6 +40,7 @@ const state::Evacuation* reason_to_move(const View& view, Draft& draft, const st
   if (view.input().fleet == nullptr || node.removing() || !has_place(node) || is_unscheduled(node)) return nullptr;
   for (const state::Evacuation& one : view.input().fleet->head.evacuations()) {
     if (one.agent_id() != node.place().agent_id()) continue;
+    if (one.has_downtime() && &downtime_of(view, node) != &one.downtime()) continue;
     if (one.has_downtime() && !moves_for(one.downtime(), view, draft, node)) continue;
     // Whoever drains a machine that is made safe to stop waits for that.
     if (one.cause() == model::EVACUATION_CAUSE_CORDONED &&

@@ -210,7 +210,7 @@ Ledger balance(const state::FleetState& state, const MasterBooks& books, const s
   for (const auto& [name, cluster] : state.clusters) {
     for (const Node& node : cluster.nodes()) {
       // Of the latter two the books have nothing.
-      if (!has_place(node) || is_transient(node) || model::is_scheduled(node.place())) continue;
+      if (!has_place(node) || is_transient(node) || !model::platform_kind(node.place()).makes_offers) continue;
       LedgerLine line = line_of(cluster, node);
       const auto found = entries.find(line.place);
       const Entry* entry = found == entries.end() ? nullptr : &found->second.front();
@@ -228,7 +228,7 @@ Ledger balance(const state::FleetState& state, const MasterBooks& books, const s
     }
     for (const model::Kept& kept : cluster.kept().items()) {
       const Node* node = state::node_assigned_to(cluster, kept.name());
-      if (kept.has_volume() && !model::is_scheduled(kept.volume()) &&
+      if (kept.has_volume() && model::platform_kind(kept.volume()).makes_offers &&
           (node == nullptr || node->place().volume_id() != kept.name()))
         ledger.lines.push_back(line_of_kept(books, agents, cluster, kept, entries));
     }

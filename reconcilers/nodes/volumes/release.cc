@@ -6,7 +6,7 @@
 #include "core/events/event.pb.h"
 #include "core/model/ids.h"
 #include "core/state/kept.h"
-#include "reconcilers/nodes/placement/own_offers.h"
+#include "reconcilers/nodes/placement/usable_place.h"
 #include "reconcilers/nodes/rules/node_rules.h"
 #include "reconcilers/nodes/volumes/kept.h"
 #include "reconcilers/plan/facts/growing.h"
@@ -19,25 +19,25 @@ namespace {
 
 using state::Node;
 
-event::Event release_intended(const View& view, const Node& node, const OwnOffer& own, std::uint64_t seq) {
+event::Event release_intended(const View& view, const Node& node, const UsablePlace& own, std::uint64_t seq) {
   const std::string& cluster = view.cluster().name();
   event::Event event;
   event::PlaceReleaseIntended& payload = *event.mutable_place_release_intended();
   payload.set_node(node.name());
   payload.set_volume_id(node.place().volume_id());
   // A release that came half-way has destroyed the volume already.
-  if (own.part->has_volume) {
+  if (own.has_volume()) {
     payload.set_destroy_operation(
         model::mesos_operation_id(cluster, node.name(), "destroy", seq, view.input().incarnation));
   }
   payload.set_unreserve_operation(
       model::mesos_operation_id(cluster, node.name(), "unreserve", seq, view.input().incarnation));
-  payload.set_offer_id(own.offer->id);
+  payload.set_offer_id(own.offer_id());
   return event;
 }
 
 /// What was added to a place that grows is given back with it: one offer must show all, unless it never does.
-bool shows_all(const View& view, const Node& node, const OwnOffer& own) {
+bool shows_all(const View& view, const Node& node, const UsablePlace& own) {
   if (!node.has_growth() || shows_place(own, node.growth().after())) return true;
   return view.now() >= last_progress(view, node) + view.settings().growth_patience;
 }
@@ -113,9 +113,9 @@ void release_place(const View& view, Draft& draft, const Node& node, const model
       if (awaits_growth_answer(node)) return wait_for_mesos_answer(view, draft, node, growth_operation(node));
       hold_for_refusal(view, draft, node);
       if (view.now() < from_us(node.release_not_before_at_us())) return;
-      const auto own = find_own_offer(view, draft, node);
+      const auto own = find_usable_place(view, draft, node);
       if (!own || !shows_all(view, node, *own)) return hold_for_own_agent(view, draft, node);
-      draft.use(own->index);
+      own->use(draft);
       event::Event event = release_intended(view, node, *own, draft.next_seq());
       *event.mutable_warrant() = is_given_up(node) ? gate::as_decided(node.release_seq()) : warrant;
       draft.act(action::kReleasePlace, std::move(event));

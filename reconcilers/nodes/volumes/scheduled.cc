@@ -7,7 +7,7 @@
 #include "core/gate/warrants.h"
 #include "core/model/ids.h"
 #include "core/state/following.h"
-#include "reconcilers/nodes/placement/own_offers.h"
+#include "reconcilers/nodes/placement/usable_place.h"
 #include "reconcilers/nodes/placement/zone_spread.h"
 
 namespace esaas::reconcile {
@@ -49,7 +49,7 @@ void withdraw(const View& view, Draft& draft, const Node& node) {
 
 void reconcile_scheduled(const View& view, Draft& draft) {
   for (const Node& node : view.cluster().nodes()) {
-    if (!model::is_scheduled(node.place())) continue;
+    if (model::platform_kind(node.place()).makes_offers) continue;
     const bool is_intended = node.place_status() == state::PLACE_STATUS_INTENDED;
     if (is_intended && !node.declared_lost() && !is_still_wanted(view, node)) {
       withdraw(view, draft, node);

@@ -31,7 +31,8 @@ const std::string& leader_of(const state::Cluster& cluster, const ClustersByName
 
 /// A Pod's place may have no address. Its machine's name, which an agent would fail to resolve, is none.
 bool is_reachable(const model::Place& place) {
-  return !model::is_scheduled(place) || (!place.address().empty() && place.address() != state::kUnreachedAddress);
+  return !model::platform_kind(place).isolates_tasks ||
+         (!place.address().empty() && place.address() != state::kUnreachedAddress);
 }
 
 }  // namespace
@@ -71,7 +72,7 @@ struct FirewallTable::Index {
     names_by_address[address].insert(cluster.name());
     for (const std::uint32_t port : {place.http_port(), place.transport_port()}) {
       doors_by_leader[entry.leader].insert({address, port});
-      if (is_guarded && !model::is_scheduled(place)) entry.guarded.insert({address, port});
+      if (is_guarded && !model::platform_kind(place).isolates_tasks) entry.guarded.insert({address, port});
     }
   }
 

@@ -17,6 +17,7 @@
 #include "reconcilers/runtime/tls/bcrypt.h"
 #include "reconcilers/runtime/tls/seal.h"
 #include "store/secrets/cluster_secret.h"
+#include "store/secrets/user_secret.h"
 
 namespace esaas::loop {
 namespace {
@@ -212,7 +213,23 @@ std::function<Result<std::string>()> ClusterKeys::hash_for(const std::string& id
     };
   }
   if (request.purpose() != es::kPutUser) return nullptr;
-  return [this, subject] { return stored_secret(subject); };
+  return [this, subject] { return password_hash(subject); };
+}
+
+Result<std::string> ClusterKeys::password_hash(const std::string& subject) const {
+  ESAAS_TRY(const std::string secret, stored_secret(subject));
+  return store::read_user_secret(secret).hash;
+}
+
+Result<ClientCredentials> ClusterKeys::of_clients(const state::Cluster& cluster) {
+  ClientCredentials credentials;
+  ESAAS_TRY(credentials.authority, authority_of(state::keys_of(cluster)));
+  for (const model::ClusterUser& user : cluster.users().items()) {
+    if (!user.publish()) continue;
+    ESAAS_TRY(const std::string secret, stored_secret(es::secret_subject(user)));
+    credentials.passwords.emplace(user.name(), store::read_user_secret(secret).password);
+  }
+  return credentials;
 }
 
 Result<std::string> ClusterKeys::stored_secret(const std::string& subject) const {

@@ -34,6 +34,9 @@ class ClusterKeys {
   Result<void> add_certificate(const CompanionAddress& proxy, haproxy::Orders& orders);
   /// The secret that `subject` names (es::secret_subject). Any thread.
   Result<std::string> stored_secret(const std::string& subject) const;
+  /// Of the user whose secret that is. Any thread.
+  Result<std::string> password_hash(const std::string& subject) const;
+  Result<ClientCredentials> of_clients(const state::Cluster& cluster);
   /// What gives the password hash for a request that sets a user, in the cluster with the keys `id`, or the sealed
   /// keystore for one that offers it; null for any other request. It is slow, and may run on any thread while this
   /// lives.

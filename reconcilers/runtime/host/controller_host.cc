@@ -196,6 +196,10 @@ class ControllerHost::Impl final : public Ports {
     if (!inputs.secure()) withhold_secrets(launch);
   }
 
+  Result<ClientCredentials> client_credentials(const state::Cluster& cluster) override {
+    return keys_.of_clients(cluster);
+  }
+
   bool has_keys(const std::string& keys) override { return keys_.has(keys); }
 
   std::optional<model::Load> load_of(const state::Cluster& cluster, Time since) override {
@@ -339,7 +343,18 @@ class ControllerHost::Impl final : public Ports {
   }
 
   void refresh_survey(std::function<void()> done) {
-    asio::post(io_, [this, done = std::move(done)]() mutable { platforms_.refresh_survey(std::move(done)); });
+    asio::post(io_, [this, done = std::move(done)]() mutable {
+      platforms_.refresh_survey([this, done = std::move(done)] {
+        publish_status();
+        done();
+      });
+    });
+  }
+
+  void vet(std::shared_ptr<const state::Cluster> cluster, std::function<void(std::vector<std::string>)> answer) {
+    asio::post(io_, [this, cluster = std::move(cluster), answer = std::move(answer)]() mutable {
+      controller_.platform().vet(*cluster, std::move(answer));
+    });
   }
 
   [[nodiscard]] const PublishedState& published() const { return published_; }
@@ -540,6 +555,10 @@ void ControllerHost::read_documents(std::string cluster, EngineRead read,
 }
 void ControllerHost::read_searches(std::string cluster, std::function<void(Result<haproxy::Searches>)> answer) {
   if (auto owed = impl_->owe(std::move(answer))) impl_->read_searches(std::move(cluster), std::move(owed));
+}
+void ControllerHost::vet(std::shared_ptr<const state::Cluster> cluster,
+                         std::function<void(std::vector<std::string>)> answer) {
+  impl_->vet(std::move(cluster), std::move(answer));
 }
 void ControllerHost::refresh_survey(std::function<void()> done) { impl_->refresh_survey(std::move(done)); }
 void ControllerHost::sign_digest(command::Caller caller, std::function<void(Result<std::uint64_t>)> answer) {

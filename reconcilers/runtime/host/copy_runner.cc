@@ -143,7 +143,7 @@ std::function<void(CopyJob)> CopyRunner::prepare(const std::string& follower, As
     for (const event::ClusterUserChanged& change : job.order.users) {
       es::SettingRequest& request = task.users.emplace_back(es::user_request(change, job.follower.version));
       if (!change.has_after()) continue;
-      const auto hash = keys_.stored_secret(es::secret_subject(change.after()));
+      const auto hash = keys_.password_hash(es::secret_subject(change.after()));
       if (!hash) {
         return done(fail(ErrorCode::kNotFound, "The password of user " + change.after().name() +
                                                    " is not in the secret store: set it again."));

@@ -24,7 +24,7 @@ MakePlatform PlatformConnections::platform() {
 }
 
 void PlatformConnections::read_log(const TaskOnAgent& task, std::function<void(Result<TaskLog>)> answer) {
-  if (!model::is_scheduled(task.agent_id)) return mesos_.read_log(task, std::move(answer));
+  if (model::platform_of_agent(task.agent_id) == model::kMesos) return mesos_.read_log(task, std::move(answer));
   const auto connection =
       std::ranges::find(kubernetes_, model::platform_of_agent(task.agent_id), &kubernetes::Connection::name);
   if (connection == kubernetes_.end())
@@ -33,8 +33,11 @@ void PlatformConnections::read_log(const TaskOnAgent& task, std::function<void(R
 }
 
 void PlatformConnections::refresh_survey(std::function<void()> done) {
-  if (!has_mesos()) return done();
-  mesos_.refresh_survey(std::move(done));
+  const auto last = [awaited = std::make_shared<std::size_t>(kubernetes_.size() + 1), done = std::move(done)] {
+    if (--*awaited == 0) done();
+  };
+  for (kubernetes::Connection& one : kubernetes_) one.refresh_survey(last);
+  has_mesos() ? mesos_.refresh_survey(last) : last();
 }
 
 /// Standbys try it, to tell whether they would do better than a leader that has lost it.

@@ -11,7 +11,7 @@ import tempfile
 from pathlib import Path
 
 from kubernetes_api import Api, Refused
-from machine import CGROUPS, NETWORK, WITH_THE_TEST, Machine, proxy_command, shell
+from machine import CGROUPS, IS_UNIFIED, NETWORK, WITH_THE_TEST, Machine, proxy_command, shell
 from pod_image import IMAGE, own_programs, write_base_spec, write_images
 from provisioner import Provisioner
 
@@ -29,8 +29,8 @@ def enter_own_network():
         return
     if subprocess.run(["unshare", "--net", "--cgroup", "nft", "list", "ruleset"], capture_output=True, check=False).returncode != 0:
         raise Unavailable("Kubernetes needs root, namespaces and nftables: run it as root, outside of a chroot or container")
-    if not os.access(CGROUPS / "memory", os.W_OK):
-        raise Unavailable("the lab's Kubernetes needs cgroups of version 1: boot with systemd.unified_cgroup_hierarchy=0")
+    if not os.access(CGROUPS / ("cgroup.subtree_control" if IS_UNIFIED else "memory"), os.W_OK):
+        raise Unavailable(f"Kubernetes needs to write to {CGROUPS}: run it outside of a container")
     fetched = subprocess.run([TOP / ".ci/fetch-kubernetes"], stdout=subprocess.PIPE, text=True)
     if fetched.returncode == 77:
         raise Unavailable("there is no Kubernetes for this machine")
@@ -43,14 +43,20 @@ def enter_own_network():
 class KubernetesLab:
     """This process reaches every Pod and Service, and they reach `ADDRESS` and what `add_address` adds. Containers can read the
     paths in `shared` (a dict: inside, outside). `images` are archives that each machine imports; containers then get none of this
-    machine's programs. Without machines nothing is scheduled or provisioned, so that a caller can stand in for that."""
+    machine's programs. Without machines nothing is scheduled or provisioned, so that a caller can stand in for that.
+    `policies` is the folder of `.ci/fetch-policies`; without it network policies are not enforced."""
 
-    def __init__(self, machines=3, shared=None, images=()):
+    def __init__(self, machines=3, shared=None, images=(), policies=None):
+        self.enforces_policies = policies is not None
         self.programs = Path(os.environ[ENTERED])
         self.root = Path(tempfile.mkdtemp(prefix="esaas-kubernetes-"))
         self.root.chmod(0o755)
         folders = [self.programs / folder for folder in ("bin", "usr/bin", "usr/sbin")]
         self.environment = {"PATH": ":".join([*map(str, folders), os.environ["PATH"]]), "HOME": str(self.root)}
+        if policies:
+            self.environment["PATH"] += f":{policies}/bin:{policies}/sbin:{policies}/usr/sbin"
+            libraries = f"{policies}/usr/lib/x86_64-linux-gnu"
+            self.environment |= {"LD_LIBRARY_PATH": libraries, "XTABLES_LIBDIR": f"{libraries}/xtables"}
         self.authority, self.kubeconfig = self.root / "ca.crt", self.root / "admin.conf"
         self._signer = self._certificate("signer", "/CN=lab")
         subprocess.run(["openssl", "x509", "-in", self._signer, "-out", self.authority], check=True)

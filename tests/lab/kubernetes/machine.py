@@ -15,6 +15,7 @@ from pod_image import PAUSE
 
 CGROUPS = Path("/sys/fs/cgroup")
 HIERARCHIES = ("blkio", "cpu", "cpuacct", "cpuset", "devices", "freezer", "memory", "pids", "systemd")
+IS_UNIFIED = (CGROUPS / "cgroup.controllers").exists()  # cgroup v2
 NETWORK = "10.42"
 WITH_THE_TEST = ("setpriv", "--pdeathsig", "KILL")
 # The kubelet would set these for the whole computer.
@@ -24,6 +25,20 @@ SYSCTLS = {"vm/overcommit_memory": 1, "vm/panic_on_oom": 0, "kernel/panic": 10, 
 
 def shell(script, *prefix):
     subprocess.run([*prefix, "sh", "-ec", script], check=True)
+
+
+def parent_cgroups():
+    """Those of the caller, so that its limits still apply. In version 2 a cgroup with processes cannot give controllers to its
+    children, so there it is the root."""
+    if IS_UNIFIED:
+        return [CGROUPS]
+    own = dict(line.split(":")[1:] for line in Path("/proc/self/cgroup").read_text().splitlines())
+    return [CGROUPS / name / path.lstrip("/") for name in HIERARCHIES for names, path in own.items()
+            if name in names.removeprefix("name=").split(",")]
+
+
+def delegate_controllers():
+    (CGROUPS / "cgroup.subtree_control").write_text(" ".join(f"+{name}" for name in (CGROUPS / "cgroup.controllers").read_text().split()))
 
 
 def proxy_command(kubeconfig, name):
@@ -38,10 +53,7 @@ class Machine:
         self.address, self.pods = f"{NETWORK}.0.{10 + number}", f"{NETWORK}.{number}.0/24"
         self.home = lab.root / self.name
         self._process = None
-        own = dict(line.split(":")[1:] for line in Path("/proc/self/cgroup").read_text().splitlines())
-        # Below the caller's, so that its limits still apply.
-        self._cgroups = [CGROUPS / name / path.lstrip("/") / f"{lab.root.name}-{self.name}" for name in HIERARCHIES
-                         for names, path in own.items() if name in names.removeprefix("name=").split(",")]
+        self._cgroups = [parent / f"{lab.root.name}-{self.name}" for parent in parent_cgroups()]
         for folder in ("lib", "log", "cni"):
             (self.home / folder).mkdir(parents=True)
         self._configure(lab.identity(self.name, f"/O=system:nodes/CN=system:node:{self.name}", self.address), zone)
@@ -77,13 +89,16 @@ base_runtime_spec = "{lab.root}/base-spec.json"
         (self.home / "commands.json").write_text(json.dumps([
             ["kubelet", f"--config={self.home}/kubelet.json", f"--kubeconfig={identity.with_suffix('.conf')}",
              f"--node-ip={self.address}", f"--node-labels=topology.kubernetes.io/zone={zone}"],
-            proxy_command(lab.kubeconfig, self.name)]))
+            proxy_command(lab.kubeconfig, self.name),
+            *([["policies", str(lab.kubeconfig), self.name, f"{NETWORK}.128.0/17"]] if lab.enforces_policies else [])]))
 
     def start(self):
         """After `kill`, it is a reboot."""
+        if IS_UNIFIED:
+            delegate_controllers()
         for group in self._cgroups:
             group.mkdir(exist_ok=True)
-            for limit in group.parent.glob("cpuset.[cm][pe][um]s"):
+            for limit in () if IS_UNIFIED else group.parent.glob("cpuset.[cm][pe][um]s"):
                 (group / limit.name).write_text(limit.read_text())
         join = "".join(f"echo $$ > {group}/cgroup.procs; " for group in self._cgroups)
         with open(self.home / "machine.log", "ab") as log:
@@ -96,6 +111,9 @@ base_runtime_spec = "{lab.root}/base-spec.json"
               f"ip route replace {self.pods} via {self.address}; ip neighbour flush dev lab")
         shell(f"ip link set lo up; ip address add {self.address}/24 dev eth0; ip link set eth0 up; "
               f"ip route add default via {NETWORK}.0.1", "nsenter", "--net", "--target", str(self._process.pid))
+        if IS_UNIFIED:  # the process that has made the namespaces would keep the machine from delegating its controllers
+            (self._cgroups[0] / "system").mkdir(exist_ok=True)
+            (self._cgroups[0] / "system/cgroup.procs").write_text(str(self._process.pid))
         self._process.stdin.close()
 
     def cut_off(self, is_cut=True):
@@ -118,13 +136,22 @@ base_runtime_spec = "{lab.root}/base-spec.json"
             time.sleep(0.1)
 
 
-def isolate(home):
-    socket.sethostname(home.name)
-    shell(f"umount --recursive {CGROUPS}; mount -t tmpfs cgroups {CGROUPS}; mount -t tmpfs run /run; "
-          f"mount --bind {home}/lib /var/lib; mount --bind {home}/log /var/log")
+def mount_cgroups():
+    """The machine's own become the root."""
+    shell(f"umount --recursive {CGROUPS}; mount -t {'cgroup2' if IS_UNIFIED else 'tmpfs'} cgroups {CGROUPS}")
+    if IS_UNIFIED:
+        (CGROUPS / "system/cgroup.procs").write_text("1")
+        delegate_controllers()
+        return
     for names in (line.split(":")[1] for line in Path("/proc/self/cgroup").read_text().splitlines()):
         for name in set(names.removeprefix("name=").split(",")) & set(HIERARCHIES):
             shell(f"mkdir {CGROUPS}/{name}; mount -t cgroup -o {'none,' * names.startswith('name=')}{names} cgroup {CGROUPS}/{name}")
+
+
+def isolate(home):
+    socket.sethostname(home.name)
+    mount_cgroups()
+    shell(f"mount -t tmpfs run /run; mount --bind {home}/lib /var/lib; mount --bind {home}/log /var/log")
     for folder in ("vm", "kernel"):
         shell(f"mount --bind -o ro /proc/sys/{folder} /proc/sys/{folder}")
     for name, value in SYSCTLS.items():
@@ -148,10 +175,14 @@ def boot(home):
         time.sleep(0.05)
     for archive in sorted(home.parent.glob("*.tar")):
         start("ctr", "--namespace=k8s.io", "images", "import", archive).wait()
-    for words in json.loads((home / "commands.json").read_text()):
-        start(*words)
+    commands = json.loads((home / "commands.json").read_text())
+    daemons = [start(*words) for words in commands]
     while True:
-        os.wait()
+        ended, _ = os.wait()
+        for number, daemon in enumerate(daemons):
+            if daemon.pid == ended:  # it may need what another has not made yet, such as the machine's Node
+                time.sleep(1)
+                daemons[number] = start(*commands[number])
 
 
 if __name__ == "__main__":

@@ -8,6 +8,9 @@ import tarfile
 from pathlib import Path
 
 IMAGE, PAUSE = "localhost/esaas-lab:1", "localhost/pause:1"
+# Its PATH has only what the images of both Elastic and OpenSearch have: bash, coreutils and these. No Java, openssl, tar or unzip.
+BARE_IMAGE = "localhost/bare:1"
+BARE_TOOLS = ("sh", "bash", "curl", "grep", "sed", "awk")
 
 
 def tar_of(entries):
@@ -25,14 +28,21 @@ def tar_of(entries):
     return packed.getvalue()
 
 
+def bare_tools():
+    coreutils = subprocess.run(["dpkg-query", "--listfiles", "coreutils"], capture_output=True, text=True, check=True).stdout.split()
+    names = {*BARE_TOOLS, *(Path(one).name for one in coreutils if Path(one).parent.name == "bin")}
+    return {"lab/bare": None, **{f"lab/bare/{name}": f"/usr/bin/{name}" for name in sorted(names)}}
+
+
 def write_images(archive, programs):
     shim = archive.with_name("generous_limits.so")
     subprocess.run(["gcc", "-O", "-shared", "-fPIC", "-o", shim, Path(__file__).with_name("generous_limits.c")], check=True)
     layer = tar_of({**{name: f"usr/{name}" for name in ("bin", "sbin", "lib", "lib64")}, "lab": None, "etc": None,
                     "lab/pause": (programs / "usr/bin/catatonit").read_bytes(), "lab/limits.so": shim.read_bytes(),
-                    "etc/passwd": b"esaas:x:1000:1000::/:/bin/sh\n", "etc/group": b"esaas:x:1000:\n"})
+                    "etc/passwd": b"esaas:x:1000:1000::/:/bin/sh\n", "etc/group": b"esaas:x:1000:\n", **bare_tools()})
     settings = {PAUSE: {"Entrypoint": ["/lab/pause", "-P"]},
-                IMAGE: {"Env": ["PATH=/lab/bin:/usr/sbin:/usr/bin", "LD_PRELOAD=/lab/limits.so", "ASAN_OPTIONS=verify_asan_link_order=0"]}}
+                IMAGE: {"Env": ["PATH=/lab/bin:/usr/sbin:/usr/bin", "LD_PRELOAD=/lab/limits.so", "ASAN_OPTIONS=verify_asan_link_order=0"]},
+                BARE_IMAGE: {"Env": ["PATH=/lab/bare", "LD_PRELOAD=/lab/limits.so"]}}
     files, manifest = {"layer.tar": layer}, []
     for number, (name, config) in enumerate(settings.items()):
         rootfs = {"type": "layers", "diff_ids": ["sha256:" + hashlib.sha256(layer).hexdigest()]}

@@ -3,6 +3,7 @@
 import contextlib
 import http.client
 import shutil
+import subprocess
 import threading
 from pathlib import Path
 
@@ -47,6 +48,8 @@ class Provisioner:
         if spec.get("volumeName") or annotations.get("volume.kubernetes.io/storage-provisioner") != NAME:
             return
         folder = self.folder / f"pvc-{meta['uid']}"
+        if "lab/restore-from" in annotations and not folder.exists():  # as from a snapshot
+            subprocess.run(["cp", "--archive", annotations["lab/restore-from"], folder], check=True)
         folder.mkdir(exist_ok=True)
         folder.chmod(0o777)
         machine = annotations.get("volume.kubernetes.io/selected-node")

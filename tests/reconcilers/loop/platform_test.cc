@@ -31,7 +31,7 @@ class SelfPlacing final : public Platform {
   void after_plans(Time) override {}
   [[nodiscard]] std::optional<Time> next() const override { return std::nullopt; }
   [[nodiscard]] Capacity capacity_for(const state::Cluster&) const override { return {}; }
-  [[nodiscard]] const reconcile::OfferSet& offers_for(const state::Cluster&) const override { return rooms_; }
+  [[nodiscard]] const reconcile::OfferSet* offers_for(const state::Cluster&) const override { return &rooms_; }
   Effect prepare(const std::string& cluster, const std::vector<event::Event>& intents) override {
     for (const event::Event& intent : intents) {
       for (std::size_t i = 0; i < rooms_.size(); ++i) {

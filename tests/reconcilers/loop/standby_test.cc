@@ -164,7 +164,7 @@ struct Stay {
 TEST(Handover, ComesAfterOneLeaseWithoutMesosOrStandbys) {
   using Ended = std::pair<Duration, std::string>;
   EXPECT_EQ(Stay{.handovers = 5}.run(), Ended(24h, "0"));
-  EXPECT_EQ(Stay{.condition = {}}.run(), Ended(4s, "a could not reach Mesos"));
+  EXPECT_EQ(Stay{.condition = {}}.run(), Ended(4s, "a could not reach the platform"));
   EXPECT_EQ(Stay{.standby_reaches = 0}.run(), Ended(4s, "no standby could reach a"));
   EXPECT_EQ((Stay{.condition = {.reaches_mesos = true, .can_write = false}}.run()),
             Ended(1s, "a could not write to its disk"));

@@ -17,9 +17,11 @@ Duration ApiLink::delay() {
 
 void ApiLink::send(kubernetes::Call call, Answer answer) {
   if (!host_.goes_out()) return;
-  const std::string task =
-      text_at(model_.api.get(call.target), {"metadata", "annotations", kubernetes::kTaskAnnotation});
-  if (call.method == "DELETE" && !task.empty()) model_.check_kill(task);
+  const bool is_eviction = call.target.ends_with("/eviction");
+  const std::string path = is_eviction ? call.target.substr(0, call.target.rfind('/')) : call.target;
+  const std::string task = text_at(model_.api.get(path), {"metadata", "annotations", kubernetes::kTaskAnnotation});
+  if ((call.method == "DELETE" || is_eviction) && !task.empty()) model_.check_kill(task);
+  if (is_eviction) ++model_.own_evictions;
   const auto take = scope_.bind(
       [this, answer = std::move(answer)](const Reply& reply) { host_.step([&] { answer(reply, clock_.now()); }); });
   clock_.after(delay(), [&clock = clock_, &model = model_, call = std::move(call), take, back = delay()] {

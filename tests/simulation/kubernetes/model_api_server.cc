@@ -62,6 +62,8 @@ json::object in_metadata(const char* key, const std::string& value) {
 
 }  // namespace
 
+kubernetes::Call eviction_of(const std::string& pod) { return {"POST", pod + "/eviction"}; }
+
 bool is_deleted(const json::value& object) { return !string_at(object, {"metadata", "deletionTimestamp"}).empty(); }
 
 std::string path_beside(const json::value& beside, Kind kind, std::string_view name) {
@@ -80,6 +82,9 @@ Reply ModelApiServer::serve(const kubernetes::Call& call) {
     return list({kind_of_collection(call.target), parameter(call.target, "labelSelector")},
                 parameter(call.target, "continue"));
   const json::value body = json::parse(call.body.empty() ? "{}" : call.body);
+  if (call.target.ends_with("/eviction"))
+    return evict(call.target.substr(0, call.target.rfind('/')), json_at(body, {"deleteOptions"}));
+  if (call.target.ends_with("/events")) return {.status = 201, .body = "{}"};
   if (call.method == "POST") return create(kind_of_collection(call.target), body);
   if (!objects_.contains(call.target)) return refusal(404, "NotFound");
   return call.method == "DELETE" ? remove(call.target, body) : update(call.target, call, body);
@@ -123,12 +128,15 @@ Reply ModelApiServer::create(Kind kind, json::value object) {
 
 Reply ModelApiServer::update(const std::string& path, const kubernetes::Call& call, const json::value& body) {
   const json::value& present = get(path);
-  if (json_at(body, {"metadata", "resourceVersion"}) != json_at(present, {"metadata", "resourceVersion"}))
+  const json::value& revision = json_at(body, {"metadata", "resourceVersion"});
+  if (!revision.is_null() && revision != json_at(present, {"metadata", "resourceVersion"}))
     return refusal(409, "Conflict");
   if (objects_.at(path).kind == Kind::kClaim && !json_at(body, {"spec"}).is_null() &&
       string_at(present, {"spec", "storageClassName"}) != "network")
     return refusal(403, "the storage class does not support resize");
   if (call.method == "PUT") objects_.at(path).object.as_object().erase("spec");
+  if (objects_.at(path).kind == Kind::kBudget)
+    merge(objects_.at(path).object, json::object{{"status", json::object{{"disruptionsAllowed", 0}}}});
   patch(path, body);
   return {.status = 200, .body = "{}"};
 }
@@ -146,6 +154,25 @@ Reply ModelApiServer::remove(const std::string& path, const json::value& options
     erase(path);
   }
   return {.status = 200, .body = "{}"};
+}
+
+/// It goes by the status that the disruption controller has written, which may be behind the Pods.
+Reply ModelApiServer::evict(const std::string& path, const json::value& options) {
+  if (!objects_.contains(path)) return refusal(404, "NotFound");
+  const json::value& pod = get(path);
+  const json::value& uid = json_at(options, {"preconditions", "uid"});
+  if (!uid.is_null() && uid != json_at(pod, {"metadata", "uid"})) return refusal(409, "Conflict");
+  const std::string budget =
+      path_beside(pod, Kind::kBudget, string_at(pod, {"metadata", "labels", kubernetes::kClusterLabel}));
+  const bool is_guarded =
+      string_at(pod, {"metadata", "labels", kubernetes::kPurposeLabel}) == kubernetes::kTaskPurpose &&
+      string_at(pod, {"status", "phase"}) == "Running" && !is_deleted(pod);
+  if (is_guarded && objects_.contains(budget)) {
+    if (number_at(get(budget), {"status", "disruptionsAllowed"}) < 1) return refusal(429, "the disruption budget");
+    const json::object disrupted{{string_at(pod, {"metadata", "name"}), "now"}};
+    patch(budget, json::object{{"status", json::object{{"disruptionsAllowed", 0}, {"disruptedPods", disrupted}}}});
+  }
+  return remove(path, options);
 }
 
 void ModelApiServer::watch(const std::string& target, Watcher watcher) {

@@ -61,6 +61,7 @@ class ModelApiServer {
   kubernetes::Reply create(Kind kind, boost::json::value object);
   kubernetes::Reply update(const std::string& path, const kubernetes::Call& call, const boost::json::value& body);
   kubernetes::Reply remove(const std::string& path, const boost::json::value& options);
+  kubernetes::Reply evict(const std::string& path, const boost::json::value& options);
   void publish(const char* type, Stored& stored);
 
   std::map<std::string, Stored> objects_;  // by path
@@ -72,6 +73,8 @@ class ModelApiServer {
   std::size_t page_size_ = 500;
 };
 
+/// What `kubectl drain` sends for a Pod.
+kubernetes::Call eviction_of(const std::string& pod);
 bool is_deleted(const boost::json::value& object);
 /// Of the object of that kind and name in the namespace of `beside`.
 std::string path_beside(const boost::json::value& beside, Kind kind, std::string_view name);

@@ -24,11 +24,15 @@ json::object condition(const char* type, const char* status, const char* message
             {{"conditions", json::array{json::object{{"type", type}, {"status", status}, {"message", message}}}}});
 }
 
-json::object ended_with(int exit_code) {
-  const json::object end{{"exitCode", exit_code}, {"reason", exit_code == 0 ? "Completed" : "Error"}};
-  const json::object container{{"name", "main"}, {"state", in("terminated", end)}};
-  return in("status",
-            {{"phase", exit_code == 0 ? "Succeeded" : "Failed"}, {"containerStatuses", json::array{container}}});
+json::object terminated(int exit_code) {
+  return in("terminated", {{"exitCode", exit_code}, {"reason", exit_code == 0 ? "Completed" : "Error"}});
+}
+
+json::object status_of(const char* phase, bool is_ready, json::object container) {
+  container["name"] = "main";
+  json::object status = condition("Ready", is_ready ? "True" : "False");
+  status.at("status").as_object().insert({{"phase", phase}, {"containerStatuses", json::array{container}}});
+  return status;
 }
 
 json::object reference_to(const json::value& claim) {
@@ -90,6 +94,19 @@ void ModelKubernetes::mark_for_removal(const std::string& machine_path, bool is_
   api.patch(machine_path, in("spec", {{"taints", std::move(taints)}}));
 }
 
+std::string ModelKubernetes::pod_of(const std::string& task_id) const {
+  for (const std::string& pod : api.all(Kind::kPod)) {
+    if (string_at(api.get(pod), {"metadata", "annotations", kubernetes::kTaskAnnotation}) == task_id) return pod;
+  }
+  return {};
+}
+
+void ModelKubernetes::evict_pods_on(const std::string& machine) {
+  for (const std::string& pod : api.all(Kind::kPod)) {
+    if (is_api_up && string_at(api.get(pod), {"spec", "nodeName"}) == machine) api.serve(eviction_of(pod));
+  }
+}
+
 bool ModelKubernetes::has_pod_on(const std::string& machine) const {
   return std::ranges::any_of(api.all(Kind::kPod), [&](const std::string& pod) {
     return string_at(api.get(pod), {"spec", "nodeName"}) == machine && !has_ended(api.get(pod));
@@ -111,6 +128,7 @@ void ModelKubernetes::act_soon() {
     for (const std::string& path : api.all(Kind::kVolume)) tend_volume(path);
     for (const std::string& path : api.all(Kind::kPod))
       string_at(api.get(path), {"spec", "nodeName"}).empty() ? schedule(path) : run_kubelet(path);
+    for (const std::string& path : api.all(Kind::kBudget)) count_disruptions(path);
     for (const std::string& path : api.all(Kind::kSecret)) collect_secret(path);
     for (const std::string& path : api.all(Kind::kNamespace)) empty_namespace(path);
     std::erase_if(containers_, [&](const auto& one) {
@@ -144,13 +162,62 @@ void ModelKubernetes::run_kubelet(const std::string& path) {
   if (container == containers_.end()) {
     const auto launch = launch_of_pod(api, pod);
     if (!launch) return;
-    containers_.emplace(text_at(pod, {"metadata", "uid"}), Container{task, path});
+    Container started{task, path};
+    if (string_at(pod, {"spec", "restartPolicy"}) == "OnFailure") started.again = launch;
+    containers_.emplace(text_at(pod, {"metadata", "uid"}), std::move(started));
     return runner_.launch(*launch);
   }
-  if (container->second.exit_code) return api.patch(path, ended_with(*container->second.exit_code));
-  if (container->second.has_started) api.patch(path, in("status", {{"phase", "Running"}}));
-  if (is_deleted(pod))
-    runner_.kill({{kPods, task}, std::chrono::seconds{number_at(pod, {"spec", "terminationGracePeriodSeconds"})}});
+  run_container(path, container->first);
+}
+
+void ModelKubernetes::run_container(const std::string& path, const std::string& uid) {
+  const json::value pod = api.get(path);
+  Container& container = containers_.at(uid);
+  json::object status{{"restartCount", container.restarts}};
+  if (container.exit_code && (!container.again || is_deleted(pod) || container.exit_code == 0)) {
+    status["state"] = terminated(*container.exit_code);
+    return api.patch(path, status_of(container.exit_code == 0 ? "Succeeded" : "Failed", false, std::move(status)));
+  }
+  if (container.exit_code) restart_later(path, uid);
+  if (container.exit_code || container.restarts > 0) status["lastState"] = terminated(1);
+  status["state"] = in(container.exit_code ? "waiting" : "running", {});
+  const bool is_up = container.has_started && !container.exit_code;
+  status["started"] = is_up;
+  const bool is_counted =
+      container.restarts == 0 || string_at(pod, {"metadata", "annotations", kubernetes::kRestartsAnnotation}) ==
+                                     std::to_string(container.restarts);
+  if (container.has_started || container.restarts > 0)
+    api.patch(path, status_of("Running", is_up && is_counted, std::move(status)));
+  if (!is_deleted(pod)) return;
+  runner_.kill(
+      {{kPods, container.task_id}, std::chrono::seconds{number_at(pod, {"spec", "terminationGracePeriodSeconds"})}});
+}
+
+/// A kubelet needs no API server for that. The model's processes are up at once, so the pause stands for their start.
+void ModelKubernetes::restart_later(const std::string& path, const std::string& uid) {
+  if (std::exchange(containers_.at(uid).is_timed, true)) return;
+  clock_.after(prng.between(milliseconds{3000}, milliseconds{20'000}), [this, path, uid] {
+    const json::value& pod = api.get(path);
+    if (string_at(pod, {"metadata", "uid"}) != uid || is_deleted(pod)) return;
+    Container& container = containers_.at(uid);
+    container.is_timed = false;
+    if (!is_ready(api.get(path_of(Kind::kMachine, {}, string_at(pod, {"spec", "nodeName"}))))) return;
+    container = {
+        .task_id = container.task_id, .pod = path, .again = container.again, .restarts = container.restarts + 1};
+    runner_.launch(*container.again);
+  });
+}
+
+void ModelKubernetes::count_disruptions(const std::string& path) {
+  const json::value& budget = api.get(path);
+  const auto healthy = std::ranges::count_if(api.all(Kind::kPod), [&](const std::string& one) {
+    const json::value& pod = api.get(one);
+    return matches(json_at(budget, {"spec", "selector"}), pod) && is_ready(pod) && !is_deleted(pod);
+  });
+  const auto least = static_cast<std::int64_t>(number_at(budget, {"spec", "minAvailable"}));
+  api.patch(path, in("status", {{"currentHealthy", healthy},
+                                {"disruptionsAllowed", std::max<std::int64_t>(healthy - least, 0)},
+                                {"disruptedPods", nullptr}}));
 }
 
 void ModelKubernetes::provision(const std::string& claim_path, std::string_view machine) {

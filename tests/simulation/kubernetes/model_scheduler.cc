@@ -55,8 +55,9 @@ bool has_ended(const json::value& pod) {
   return phase == "Succeeded" || phase == "Failed";
 }
 
-bool is_ready(const json::value& machine) {
-  return string_at(item_at(json_at(machine, {"status", "conditions"}), 0), {"status"}) == "True";
+bool is_ready(const json::value& object) {
+  const json::value& condition = item_at(json_at(object, {"status", "conditions"}), 0);
+  return string_at(condition, {"type"}) == "Ready" && string_at(condition, {"status"}) == "True";
 }
 
 bool matches(const json::value& label_selector, const json::value& object) {

@@ -8,7 +8,8 @@ namespace esaas::simulation {
 /// Empty when the Pod has none.
 std::vector<std::string> claims_of(const boost::json::value& pod);
 bool has_ended(const boost::json::value& pod);
-bool is_ready(const boost::json::value& machine);
+/// Of a machine or a Pod.
+bool is_ready(const boost::json::value& object);
 bool matches(const boost::json::value& label_selector, const boost::json::value& object);
 
 bool fits(const ModelApiServer& api, const boost::json::value& pod, const boost::json::value& machine);

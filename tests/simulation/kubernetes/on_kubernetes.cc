@@ -10,7 +10,10 @@
 #include "core/state/isolation.h"
 #include "core/state/kept.h"
 #include "core/state/node_facts.h"
+#include "core/state/platforms.h"
 #include "core/state/service_names.h"
+#include "reconcilers/loop/intent_parts.h"
+#include "reconcilers/plan/facts/votes.h"
 #include "tests/simulation/kubernetes/model_scheduler.h"
 #include "tests/simulation/kubernetes/pod_launch.h"
 #include "tests/simulation/lacks.h"
@@ -138,6 +141,7 @@ void OnKubernetes::cordon() {
   const auto mark = is_autoscaler ? &ModelKubernetes::mark_for_removal : &ModelKubernetes::cordon;
   happen((is_autoscaler ? "tainted " : "cordoned ") + machine);
   (model_.*mark)(machine, true);
+  if (prng_.chance(2, 3)) model_.evict_pods_on(machine.substr(machine.rfind('/') + 1));
   clock_.after(prng_.between(seconds{5}, seconds{150}), [this, machine, mark] { (model_.*mark)(machine, false); });
 }
 
@@ -146,11 +150,24 @@ void OnKubernetes::check(const event::Event& event) {
   if (event.has_node_added() && ++counts_["nodes_added"] == kNodesMax)
     journal_.violate("nodes are added again and again");
   if (event.evacuation_began().downtime().follows_cordon()) ++counts_["stopped_for_cordon"];
-  if (event.has_mesos_operation_changed() && model::is_scheduled(event.mesos_operation_changed().agent_id()))
+  if (event.has_mesos_operation_changed() &&
+      !model::platform_kind_at(event.mesos_operation_changed().agent_id()).makes_offers)
     journal_.violate("an event of Mesos is logged for Kubernetes");
+  if (event.task_status_changed().has_restarts()) ++counts_["restarted_by_kubelet"];
+  if (event.node_restart_began().why().contains("evicted")) ++counts_["evicted_by_drain"];
+  check_words(event);
   if (event.operation_finished().detail().starts_with("Connections open")) ++counts_["networks_tried"];
   const bool is_probe = event.has_rehearsal_intended() && event.rehearsal_intended().group().empty();
   if (is_probe && ++probes_[event.operation_id()] > 2) journal_.violate("probes are started again and again");
+}
+
+/// Kubernetes makes no offers, and nothing that is said about it names Mesos.
+void OnKubernetes::check_words(const event::Event& event) {
+  const state::Cluster* cluster = fleet().find_cluster(event.cluster());
+  if (cluster == nullptr || state::platforms_of(*cluster).contains(model::kMesos)) return;
+  const std::string* offer_id = loop::offer_id_of(event);
+  if (offer_id != nullptr && !offer_id->empty()) journal_.violate("an offer is used on Kubernetes");
+  if (event.hold_began().why().contains("Mesos")) journal_.violate("a hold says Mesos: " + event.hold_began().why());
 }
 
 /// Kubernetes is whole again. Only constraints, or more nodes than machines, can leave a node without one.
@@ -159,7 +176,7 @@ void OnKubernetes::check_waits(const state::Cluster& cluster) {
       std::ranges::any_of(cluster.spec().node_groups(), [](const auto& group) { return !group.constraints().empty(); });
   for (const state::Hold& hold : cluster.holds()) {
     const state::Node* node = state::find_node(cluster, hold.node());
-    if (node == nullptr || !model::is_scheduled(node->place())) continue;
+    if (node == nullptr || model::platform_kind(node->place()).makes_offers) continue;
     const bool may_lack_machine =
         has_constraints || std::cmp_greater(cluster.nodes_size(), model_.api.all(Kind::kMachine).size());
     if (hold.rule() == rule::kWaitsForPlatform || (hold.rule() == rule::kWaitsForOffer && !may_lack_machine))
@@ -188,18 +205,31 @@ void OnKubernetes::check_destruction(const std::string& data) {
     journal_.violate("volume " + data + " is destroyed without a release");
 }
 
-/// What an eviction would ask.
+/// A budget may allow an eviction only from 7 on, and only while all other Pods of the cluster's nodes are ready.
 void OnKubernetes::check_budgets() {
   const std::vector<std::string> pods = model_.api.all(Kind::kPod);
   for (const std::string& path : model_.api.all(Kind::kBudget)) {
-    const json::value& budget = json_at(model_.api.get(path), {"spec"});
+    const json::value& budget = model_.api.get(path);
     const auto healthy = std::ranges::count_if(pods, [&](const std::string& one) {
       const json::value& pod = model_.api.get(one);
-      return matches(json_at(budget, {"selector"}), pod) && string_at(pod, {"status", "phase"}) == "Running" &&
-             !is_deleted(pod);
+      return matches(json_at(budget, {"spec", "selector"}), pod) && is_ready(pod) && !is_deleted(pod);
     });
     ++counts_["eviction_asked"];
-    if (healthy > number_at(budget, {"minAvailable"})) journal_.violate(path + " would allow an eviction");
+    const auto allowed = healthy - static_cast<std::int64_t>(number_at(budget, {"spec", "minAvailable"}));
+    const state::Cluster* cluster = fleet().find_cluster(string_at(budget, {"metadata", "name"}));
+    if (allowed < 1 || cluster == nullptr) continue;
+    ++counts_["eviction_allowed"];
+    if (allowed > 1) journal_.violate(path + " would allow two evictions");
+    if (!reconcile::keeps_voting_configuration(cluster->spec().version()))
+      journal_.violate(path + " would allow an eviction that nobody has prepared");
+    const auto has_ready_pod = [&](const state::Node& node) {
+      return !node.ever_joined() || node.removing() || !state::is_reserved(node) ||
+             model::platform_of(node.place()) != kName ||
+             is_ready(
+                 model_.api.get(path_beside(budget, Kind::kPod, kubernetes::object_name(node.place().volume_id()))));
+    };
+    if (!std::ranges::all_of(cluster->nodes(), has_ready_pod))
+      journal_.violate(path + " would allow a second disruption");
   }
 }
 
@@ -220,7 +250,7 @@ void OnKubernetes::add_reserved(std::set<std::string>& places) const {
 void OnKubernetes::check_objects(const state::Cluster& cluster) {
   const std::string space = model::namespace_of("esaas", state::unshared_tenant_name(cluster));
   for (const state::Node& node : cluster.nodes()) {
-    if (!model::is_scheduled(node.place())) continue;
+    if (model::platform_kind(node.place()).makes_offers) continue;
     ++counts_["pod_at_rest"];
     const std::string name = kubernetes::object_name(node.place().volume_id());
     const json::value& pod = model_.api.get(path_of(Kind::kPod, space, name));
@@ -260,7 +290,7 @@ void OnKubernetes::check_ledger() {
           for (const reconcile::LedgerLine& line : ledger->lines) {
             // A deleted claim stays for as long as its Pod does.
             if (is_imbalance(line.status) && !line.why.starts_with("Its claim was deleted") &&
-                model::is_scheduled(line.agent_id))
+                !model::platform_kind_at(line.agent_id).makes_offers)
               journal_.violate(
                   fmt::format("the ledger says that {} is {}: {}", line.place, name_of(line.status), line.why));
           }
@@ -274,6 +304,7 @@ void OnKubernetes::check_at_rest() {
     if (runs_at_rest(cluster)) check_objects(cluster);
     check_waits(cluster);
   }
+  counts_["own_evictions"] = model_.own_evictions;
   check_budgets();
   check_cluster_services();
   check_ledger();

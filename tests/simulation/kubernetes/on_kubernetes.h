@@ -28,6 +28,7 @@ class OnKubernetes final : public Feature {
   void keep_house();
   void check_kill(const std::string& task_id);
   void check_destruction(const std::string& data);
+  void check_words(const event::Event& event);
   void check_budgets();
   void check_objects(const state::Cluster& cluster);
   void check_cluster_services();

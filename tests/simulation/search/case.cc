@@ -13,7 +13,7 @@ namespace {
 constexpr std::array kChangeNames{"scale-out", "scale-in", "restart", "full-restart", "upgrade", "grow",
                                   "replace",   "evacuate", "suspend", "undelete",     "move",    "drain",
                                   "recover",   "outage",   "rename",  "masters",      "disks"};
-constexpr std::array kFaultNames{"crash", "pause", "lost", "late", "stale", "controller", "cancel"};
+constexpr std::array kFaultNames{"crash", "pause", "evict", "lost", "late", "stale", "controller", "cancel"};
 
 bool is_possible(const Scenario& scenario) {
   switch (scenario.change) {

@@ -43,6 +43,7 @@ enum class FaultKind : std::uint8_t {
   // Of one node.
   kCrash,
   kPause,
+  kEviction,  ///< Kubernetes is asked for it, again and again
   kLostMachine,
   // Of the cluster.
   kLateAnswers,

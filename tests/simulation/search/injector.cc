@@ -5,7 +5,9 @@
 #include "core/model/platforms.h"
 #include "core/state/node_facts.h"
 #include "core/state/platforms.h"
+#include "reconcilers/plan/facts/votes.h"
 #include "tests/simulation/kubernetes/model_kubernetes.h"
+#include "tests/simulation/kubernetes/model_scheduler.h"
 
 namespace esaas::simulation::search {
 
@@ -50,6 +52,9 @@ AppendFault Injector::at_append() {
     if (!lost_agents_.contains(node.place().agent_id())) possible_.push_back({kLostMachine, step_, node.name()});
     if (!simulation_.elasticsearch().processes().contains(node.task().task_id())) continue;
     for (const FaultKind kind : {kCrash, kPause}) possible_.push_back({kind, step_, node.name()});
+    if (!model::platform_kind(node.place()).makes_offers &&
+        reconcile::keeps_voting_configuration(cluster.spec().version()))
+      possible_.push_back({kEviction, step_, node.name()});
   }
   for (const FaultKind kind : {kLateAnswers, kStaleAnswers, kControllerRestart}) possible_.push_back({kind, step_});
   if (!cluster.active_operation().empty()) possible_.push_back({kCancel, step_});
@@ -82,6 +87,7 @@ void Injector::strike(const Fault& fault, const state::Cluster& cluster) {
     case FaultKind::kPause:
       engines.set_paused(node->place().volume_id(), true);
       return end_after(45s, [&engines, volume = node->place().volume_id()] { engines.set_paused(volume, false); });
+    case FaultKind::kEviction: return end_after(0s, [this, name = fault.node] { evict(name, 100); });
     case FaultKind::kLostMachine: return lose_machine(cluster, node->place());
     case FaultKind::kLateAnswers:
       link.set_answer_delay(20s);
@@ -94,6 +100,23 @@ void Injector::strike(const Fault& fault, const state::Cluster& cluster) {
         simulation_.workload().ask(command::ControlOperation{operation, command::OperationVerb::kCancel});
       });
     case FaultKind::kControllerRestart: return;
+  }
+}
+
+/// A second fault may be too recent for the budget.
+void Injector::evict(const std::string& name, int tries) {
+  const state::Cluster* cluster = simulation_.state().find_cluster(kCluster);
+  const state::Node* node = cluster == nullptr ? nullptr : state::find_node(*cluster, name);
+  if (node == nullptr || tries == 0) return;
+  ModelKubernetes& kubernetes = *simulation_.around().kubernetes;
+  const std::string pod = kubernetes.pod_of(node->task().task_id());
+  const bool is_up = is_ready(kubernetes.api.get(pod)) && !is_deleted(kubernetes.api.get(pod));
+  if (!is_up || !kubernetes.api.serve(eviction_of(pod)).is_ok())
+    return end_after(300ms, [this, name, tries] { evict(name, tries - 1); });
+  end_after(0s, [] {});
+  for (const std::string& shard : simulation_.elasticsearch().last_copies_on(kCluster, node->place().volume_id())) {
+    if (faults_.size() == 1 && shard.contains("books"))
+      simulation_.journal().violate(name + " is evicted while it holds the last copy of " + shard);
   }
 }
 
@@ -121,7 +144,7 @@ void Injector::lose_machine(const state::Cluster& cluster, const model::Place& p
   }
   has_lost_quorum_ = has_lost_quorum_ || (lost > 0 && (2 * lost >= masters || lost_agents_.size() > 1));
   has_lost_quorum_ = has_lost_quorum_ || has_half_of_the_votes(simulation_.elasticsearch(), place.volume_id());
-  if (model::is_scheduled(place)) {
+  if (!model::platform_kind(place).makes_offers) {
     const std::string machine = path_of(Kind::kMachine, {}, place.hostname());
     simulation_.around().kubernetes->set_reporting(machine, false);
     collect_pods(place.hostname());

@@ -31,6 +31,7 @@ class Injector {
   AppendFault at_append();
   void strike(const Fault& fault, const state::Cluster& cluster);
   void lose_machine(const state::Cluster& cluster, const model::Place& place);
+  void evict(const std::string& node, int tries);
   void collect_pods(const std::string& machine);
   void end_after(Duration duration, std::function<void()> end);
 

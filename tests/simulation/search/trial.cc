@@ -249,6 +249,15 @@ class Trial {
     }
   }
 
+  bool drain(const std::string& machine) {
+    ModelKubernetes& kubernetes = *simulation_.around().kubernetes;
+    for (const Time limit = simulation_.clock().now() + 3min; simulation_.clock().now() < limit;) {
+      kubernetes.evict_pods_on(machine);
+      if (simulation_.until([&] { return !kubernetes.has_pod_on(machine); }, 5s)) return true;
+    }
+    return false;
+  }
+
   /// As `kubectl drain` and `kubectl uncordon` do, while no machine is spare. Without faults the nodes stay where they
   /// are.
   void patch_two_machines() {
@@ -260,7 +269,7 @@ class Trial {
     for (const state::Node& node : {places[0], places[1]}) {
       const std::string machine = path_of(Kind::kMachine, {}, node.place().hostname());
       kubernetes.cordon(machine, true);
-      const bool is_drained = simulation_.until([&] { return !kubernetes.has_pod_on(node.place().hostname()); }, 3min);
+      const bool is_drained = drain(node.place().hostname());
       if (!is_drained && case_.faults.empty())
         simulation_.journal().violate("the drain of " + machine + " does not end");
       simulation_.pass(90s);

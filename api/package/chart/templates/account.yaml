@@ -18,10 +18,12 @@ rules:
   - {apiGroups: [""], resources: [namespaces], verbs: [list, watch, create, patch]}
   - {apiGroups: [""], resources: [persistentvolumes], verbs: [list, watch, patch]}
   - {apiGroups: [""], resources: [persistentvolumeclaims, services], verbs: [list, watch, create, patch, delete]}
-  - {apiGroups: [""], resources: [pods], verbs: [list, watch, create, delete]}
+  - {apiGroups: [""], resources: [pods], verbs: [list, watch, create, patch, delete]}
+  - {apiGroups: [""], resources: [pods/eviction], verbs: [create]}
   - {apiGroups: [""], resources: [pods/log], verbs: [get]}
-  - {apiGroups: [""], resources: [secrets], verbs: [create, delete]}
-  - {apiGroups: [""], resources: [events], verbs: [list]}
+  - {apiGroups: [""], resources: [secrets], verbs: [create, update, delete]}
+  - {apiGroups: [""], resources: [events], verbs: [list, create]}
+  - {apiGroups: [storage.k8s.io], resources: [storageclasses], verbs: [list]}
   - {apiGroups: [""], resources: [resourcequotas], verbs: [list, watch, create, update]}
   - {apiGroups: [networking.k8s.io], resources: [networkpolicies], verbs: [list, watch, create, update]}
   - {apiGroups: [policy], resources: [poddisruptionbudgets], verbs: [list, watch, create, update, delete]}

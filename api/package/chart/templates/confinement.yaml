@@ -11,7 +11,7 @@ spec:
       - apiGroups: ["", policy, networking.k8s.io]
         apiVersions: ["*"]
         operations: [CREATE, UPDATE, DELETE]
-        resources: ["*"]
+        resources: ["*", pods/eviction]
   matchConditions:
     - name: is-the-controller
       expression: request.userInfo.username == "system:serviceaccount:{{ .Release.Namespace }}:{{ .Release.Name }}"
@@ -34,6 +34,8 @@ spec:
           (oldObject.spec.?claimRef.?namespace.orValue("").startsWith(variables.prefix) ||
             oldObject.metadata.?labels[?"esaas/installation"].hasValue()) &&
           object.spec.?claimRef.?namespace.orValue(variables.prefix).startsWith(variables.prefix))
+    - message: it replaces only its own Secrets
+      expression: variables.kind != "secrets" || request.operation != "UPDATE" || oldObject.metadata.?labels[?"esaas/installation"].hasValue()
     - message: it writes only in the namespaces of its tenants
       expression: >-
         variables.kind in ["namespaces", "persistentvolumes"] || (request.namespace.startsWith(variables.prefix) &&

@@ -56,6 +56,9 @@ spec:
               sed "s/@POD_NAME@/$POD_NAME/; s/@POD_IP@/$POD_IP/; s/@NODE_NAME@/$NODE_NAME/" /etc/esaas/config/esaas.toml > /tmp/esaas.toml;
               {{- if include "esaas.backsUp" . }}
               if [ ! -e /var/lib/esaas/data ] && [ -n "$(ls /var/backups/esaas/log 2>/dev/null)" ]; then
+              echo "The volume has no log, but there are backups. If the former volume still exists, its log is newer: bind the claim to it.";
+              echo "To restore the newest backup instead: kubectl exec --namespace {{ .Release.Namespace }} $POD_NAME -- touch /tmp/restore";
+              trap 'exit 1' TERM; until [ -e /tmp/restore ]; do sleep 1; done;
               rm -rf /var/lib/esaas/restored;
               esaas backup restore --backups /var/backups/esaas/log --data-dir /var/lib/esaas/restored;
               mv /var/lib/esaas/restored /var/lib/esaas/data; fi;

@@ -30,7 +30,7 @@ std::optional<std::string> Handover::look(const Condition& condition, const Succ
   if (now - mesos_at_ >= patience && condition.was_displaced) {
     why = "another scheduler took the place of " + name_ + " in Mesos";
   } else if (now - mesos_at_ >= patience && has_successor) {
-    why = name_ + " could not reach Mesos";
+    why = name_ + " could not reach the platform";
   } else if (now - standby_at_ >= patience) {
     why = "no standby could reach " + name_;
   }

@@ -1,4 +1,4 @@
-#include "reconcilers/nodes/placement/own_offers.h"
+#include "reconcilers/nodes/placement/usable_place.h"
 
 #include <algorithm>
 #include <chrono>
@@ -15,21 +15,27 @@ constexpr Duration kAwayForLong = std::chrono::minutes{5};
 
 }  // namespace
 
-std::optional<OwnOffer> find_own_offer(const View& view, const Draft& draft, const state::Node& node) {
+bool UsablePlace::has(const Quantities& needed) const {
+  return part == nullptr ||
+         (part->quantities.cpus_milli >= needed.cpus_milli && part->quantities.mem_mib >= needed.mem_mib &&
+          part->quantities.disk_mib >= needed.disk_mib);
+}
+
+std::optional<UsablePlace> find_usable_place(const View& view, const Draft& draft, const state::Node& node) {
+  const std::string& id = node.place().volume_id();
+  if (draft.is_ready(id)) return UsablePlace{id};
   const OfferSet& offers = view.input().offers;
   for (const std::uint32_t i : offers.of_agent(node.place().agent_id())) {
     if (!draft.is_free(i)) continue;
     for (const ReservedPart& part : offers[i].reserved) {
-      if (part.place == node.place().volume_id()) return OwnOffer{i, &offers[i], &part};
+      if (part.place == id) return UsablePlace{id, &offers[i], &part, i};
     }
   }
   return std::nullopt;
 }
 
-bool shows_place(const OwnOffer& own, const model::Resources& size) {
-  const Quantities& shown = own.part->quantities;
-  return own.part->has_volume && shown.cpus_milli >= size.cpus_milli() && shown.mem_mib >= size.mem_mib() &&
-         shown.disk_mib >= size.disk_mib();
+bool shows_place(const UsablePlace& own, const model::Resources& size) {
+  return own.has_volume() && own.has(to_quantities(size));
 }
 
 std::string why_nothing_is_offered(const View& view) {
@@ -44,14 +50,6 @@ std::string why_nothing_is_offered(const View& view) {
   return "Mesos offers nothing to tenant " + view.cluster().tenant() + ": " + refusal;
 }
 
-std::optional<std::size_t> find_room(const View& view, const Draft& draft, std::string_view platform) {
-  const OfferSet& offers = view.input().offers;
-  for (const std::uint32_t i : offers.of_agent(model::agent_id_on(platform, ""))) {
-    if (draft.is_free(i) && offers[i].reserved.empty()) return i;
-  }
-  return std::nullopt;
-}
-
 void hold_for_platform(const View& view, Draft& draft, const state::Node& node) {
   const auto ledger = view.input().ledger;
   const auto line = std::ranges::find(ledger, node.place().volume_id(), &LedgerLine::place);
@@ -62,7 +60,7 @@ void hold_for_platform(const View& view, Draft& draft, const state::Node& node) 
 }
 
 void hold_for_own_agent(const View& view, Draft& draft, const state::Node& node) {
-  if (model::is_scheduled(node.place())) return hold_for_platform(view, draft, node);
+  if (!model::platform_kind(node.place()).makes_offers) return hold_for_platform(view, draft, node);
   if (std::string refused = why_nothing_is_offered(view); !refused.empty()) {
     return draft.hold(rule::kWaitsForOwnAgent, node.name(), {std::move(refused), {}},
                       view.now() + std::chrono::seconds{30});
