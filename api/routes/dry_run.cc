@@ -24,6 +24,7 @@ namespace json = boost::json;
 
 /// Shared with the read pool.
 struct PreviewedSteps {
+  std::chrono::steady_clock::time_point began = std::chrono::steady_clock::now();
   std::vector<std::string> ids;
   std::vector<model::Request> requests;
   bool is_queued = false;
@@ -35,13 +36,19 @@ struct PreviewedSteps {
   std::vector<reconcile::Preview> previews;
 };
 
+/// A preview is of use without the engine's answer, and the usual load balancers end a request after 60 s.
+std::chrono::milliseconds time_left(const Call& call, const PreviewedSteps& steps) {
+  const auto spent = std::chrono::ceil<std::chrono::milliseconds>(std::chrono::steady_clock::now() - steps.began);
+  return std::max(call.exchange->limits.answer_timeout * 3 / 2 - spent, std::chrono::milliseconds{1});
+}
+
 asio::awaitable<void> look_for_direct_clients(const Call& call, PreviewedSteps& steps) {
   std::string name = reconcile::cluster_with_direct_clients(*steps.before, steps.requests.front());
   if (name.empty()) co_return;
   steps.used = find_cluster(call, name).value_or(nullptr);
   if (steps.used == nullptr) co_return;
   reconcile::Questions questions = reconcile::questions_about_clients();
-  const auto seen = co_await look_at(call, std::move(name), std::move(questions));
+  const auto seen = co_await look_at(call, std::move(name), std::move(questions), time_left(call, steps));
   steps.direct_clients = reconcile::direct_clients_outlook(*steps.before, *steps.used, seen ? &*seen : nullptr);
 }
 
@@ -82,7 +89,8 @@ asio::awaitable<Result<std::shared_ptr<PreviewedSteps>>> judge_steps(const Call&
         !contains(steps->ids, checked.cluster->active_operation()) && std::ranges::any_of(steps->ids, waits);
     ESAAS_CO_TRY(steps->before, steps->is_queued ? find_cluster_to_be(call, name) : find_cluster(call, name));
     auto questions = reconcile::questions_for(*steps->before, steps->requests, tenant.get());
-    if (questions) steps->seen = co_await look_at(call, std::move(name), std::move(*questions));
+    if (questions)
+      steps->seen = co_await look_at(call, std::move(name), std::move(*questions), time_left(call, *steps));
     co_await look_for_direct_clients(call, *steps);
   }
   if (std::ranges::any_of(steps->requests, reconcile::may_need_room))

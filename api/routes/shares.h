@@ -6,6 +6,7 @@
 #include <chrono>
 #include <functional>
 #include <memory>
+#include <optional>
 #include <utility>
 
 #include "api/http/exchange.h"
@@ -35,7 +36,8 @@ inline std::chrono::milliseconds engine_timeout(const http::Limits& limits) { re
 template <typename T>
 boost::asio::awaitable<Result<T>> ask_in_share(std::shared_ptr<http::Exchange> exchange, loop::FairShares& shares,
                                                std::function<void(std::function<void(Result<T>)>)> start,
-                                               const char* late, bool asks_engine = false) {
+                                               const char* late,
+                                               std::optional<std::chrono::milliseconds> timeout = {}) {
   loop::FairShares::Lease share;
   if (!exchange->holder.is_privileged) {
     share = co_await exchange->take_share(shares, exchange->limits.answer_timeout / 2);
@@ -47,8 +49,8 @@ boost::asio::awaitable<Result<T>> ask_in_share(std::shared_ptr<http::Exchange> e
   std::function<void(std::function<void(Result<T>)>)> holding = [&](std::function<void(Result<T>)> answer) {
     start([held = std::move(share), answer = std::move(answer)](Result<T> result) { answer(std::move(result)); });
   };
-  const auto timeout = asks_engine ? engine_timeout(exchange->limits) : exchange->limits.answer_timeout;
-  auto answer = co_await exchange->ask<Result<T>>(std::move(holding), timeout);
+  auto answer =
+      co_await exchange->ask<Result<T>>(std::move(holding), timeout.value_or(exchange->limits.answer_timeout));
   if (!answer) co_return fail(ErrorCode::kDeadlineExceeded, late, "", "answer_timeout");
   co_return std::move(*answer);
 }

@@ -6,7 +6,6 @@
 #include <unistd.h>
 
 #include <algorithm>
-#include <array>
 #include <cerrno>
 
 #include "core/base/paths.h"
@@ -15,12 +14,15 @@
 namespace esaas::api {
 namespace {
 
-/// Not without bubblewrap, in a chroot, in most containers, or where user namespaces are switched off.
-bool machine_can_confine() {
-  constexpr std::array kWords{"bwrap",  "--unshare-user", "--unshare-pid", "--disable-userns", "--ro-bind", "/", "/",
-                              "--proc", "/proc",          "true"};
-  std::array<char*, kWords.size() + 1> words{};
-  std::ranges::transform(kWords, words.begin(), [](const char* word) { return const_cast<char*>(word); });
+/// Not without bubblewrap, in a chroot, in most containers, or where user namespaces are switched off. Root may have
+/// them where the tasks' user has none.
+bool machine_can_confine(const std::string& task_user) {
+  std::vector<std::string> command;
+  if (::geteuid() == 0) command = {"setpriv", "--reuid", task_user};
+  command.insert(command.end(),
+                 {"bwrap", "--unshare-user", "--unshare-pid", "--ro-bind", "/", "/", "--proc", "/proc", "true"});
+  std::vector<char*> words(command.size() + 1);
+  std::ranges::transform(command, words.begin(), [](std::string& word) { return word.data(); });
   posix_spawn_file_actions_t actions;
   posix_spawn_file_actions_init(&actions);
   posix_spawn_file_actions_addopen(&actions, STDERR_FILENO, "/dev/null", O_WRONLY, 0);
@@ -44,7 +46,7 @@ void add_path(std::vector<std::string>& paths, std::string_view address) {
 state::Isolation isolation_of(const config::Config& config) {
   state::Isolation isolation = config.isolation;
   if (config.mesos.embedded && !isolation.confine) {
-    static const bool kCanConfine = machine_can_confine();
+    static const bool kCanConfine = machine_can_confine(config.mesos.task_user);
     if (!kCanConfine) isolation.confine = false;
   }
   const auto add_program = [&](std::string_view address) {

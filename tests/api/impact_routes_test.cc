@@ -266,6 +266,13 @@ class ImpactOfSlowClusters : public ImpactRoutes {
   ImpactOfSlowClusters() : ImpactRoutes({.answer_timeout = std::chrono::seconds{2}}) {}
 };
 
+TEST_F(ImpactOfSlowClusters, APreviewSaysWhatItDoesNotKnow) {
+  api_.front.slow_clusters.insert("a");
+  const json::object preview =
+      dry_run("POST", "/v1/operations", R"({"cluster":"a","request":{"scale":{"group":"data","count":50}}})");
+  EXPECT_THAT(json::serialize(preview), HasSubstr("the request timed out"));
+}
+
 TEST_F(ImpactOfSlowClusters, IsUnknownAndHidesNoOther) {
   for (int i = 0; i < 2'000; ++i) add(*api_.front.slow_clusters.insert("slow-" + std::to_string(i)).first);
   api_.front.slow_clusters.insert("a");

@@ -46,7 +46,7 @@ def boot_debian():
         root = Path(scratch, "debian")
         make_system(root)
         run_in(root, "/bin/sh", "-ec", PREPARE)
-        for folder in (".ci", "tests/lab", "tests/package"):
+        for folder in (".ci", "tests/lab", "tests/package", "tests/support"):
             shutil.copytree(TOP / folder, root / "opt" / folder)
         shutil.copytree(programs, root / "opt/cache" / programs.name, symlinks=True)
         unit = UNIT.replace("ESAAS_MESOS_LAB=/opt/mesos", "ESAAS_CACHE=/opt/cache HOME=/opt")

@@ -4,6 +4,7 @@
 #include <gtest/gtest.h>
 
 #include "reconcilers/engines/launch/launch.h"
+#include "reconcilers/engines/launch/shell_text.h"
 #include "reconcilers/nodes/placement/confinement.h"
 #include "reconcilers/nodes/placement/usable_place.h"
 #include "tests/reconcilers/scene.h"
@@ -89,6 +90,31 @@ TEST(Confinement, TheLaunchThatSeesAllSnapshotFoldersRunsNoEngine) {
   const auto launch = confined_image(scene, model::CONTAINERIZER_MESOS);
   EXPECT_FALSE(launch.inputs().confined());
   EXPECT_THAT(launch.launch().command(), testing::AllOf(HasSubstr("mkdir"), testing::Not(HasSubstr("engine"))));
+}
+
+/// What a confined task prints on an agent whose bubblewrap is this script.
+std::string output_with_bubblewrap(const std::string& script) {
+  const std::string command = reconcile::confined_command("engine", {}, "", 0);
+  const std::string run =
+      R"sh(cd "$(mktemp -d)" && trap 'rm -r "$PWD"' EXIT && echo )sh" + es::shell_word("#!/bin/sh\n" + script) +
+      R"( >bwrap && chmod +x bwrap && PATH="$PWD:$PATH" sh -c )" + es::shell_word(command) + " 2>&1";
+  const std::unique_ptr<FILE, int (*)(FILE*)> pipe(popen(run.c_str(), "r"), pclose);
+  std::string output(8192, ' ');
+  output.resize(std::fread(output.data(), 1, output.size(), pipe.get()));
+  return output;
+}
+
+TEST(Confinement, AnOldBubblewrapStartsTheTaskWithAWarning) {
+  const std::string old =
+      output_with_bubblewrap(R"(case $* in --help) ;; *--disable-userns*) exit 1;; *) echo "$@";; esac)");
+  EXPECT_THAT(old, testing::AllOf(HasSubstr("WARN: With bubblewrap before 0.8"), testing::EndsWith("-c engine\n")));
+  const std::string recent = output_with_bubblewrap(R"(echo "$@"; [ "$1" != --help ] || echo --disable-userns)");
+  EXPECT_THAT(recent, testing::AllOf(testing::Not(HasSubstr("WARN")), HasSubstr("--disable-userns --proc")));
+}
+
+TEST(Confinement, AnAgentWithoutUserNamespacesNamesTheRemedy) {
+  EXPECT_THAT(output_with_bubblewrap("exit 1"),
+              HasSubstr("ERROR: This agent cannot confine tasks: allow user namespaces"));
 }
 
 TEST(RefusedRole, TheMastersWordsNameNoOtherTenant) {

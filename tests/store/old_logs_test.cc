@@ -305,6 +305,12 @@ bool is_ever_true(const std::string& log, bool (*property)(const state::Cluster&
   return false;
 }
 
+TEST(OldLogs, KeepRestartsByThePlatform) {
+  EXPECT_TRUE(is_ever_true("format-1-evictions/seed-6", [](const state::Cluster& cluster) {
+    return std::ranges::any_of(cluster.nodes(), [](const state::Node& node) { return node.task().restarts() > 0; });
+  }));
+}
+
 TEST(OldLogs, KeepTheSiblingsOfWorkers) {
   EXPECT_TRUE(is_ever_true("format-1-logs/stream-job", [](const state::Cluster& cluster) {
     return std::ranges::any_of(

@@ -3,6 +3,8 @@
 
 #include <boost/asio/awaitable.hpp>
 
+#include <chrono>
+#include <optional>
 #include <string>
 
 #include "api/routes/call.h"
@@ -11,8 +13,10 @@
 
 namespace esaas::api {
 
-/// Asks it and waits for the answer. Errors: those of loop::Front::observe, and kDeadlineExceeded.
+/// Asks it and waits for the answer, by default for engine_timeout(). Errors: those of loop::Front::observe, and
+/// kDeadlineExceeded.
 boost::asio::awaitable<Result<reconcile::Observation>> look_at(const Call& call, std::string cluster,
-                                                               reconcile::Questions questions);
+                                                               reconcile::Questions questions,
+                                                               std::optional<std::chrono::milliseconds> timeout = {});
 
 }  // namespace esaas::api

@@ -35,7 +35,7 @@ asio::awaitable<Result<es::RequestAnswer>> ask_engine(const Call& call, const st
       call.foundation.front.read_documents(cluster, read, std::move(answer));
     };
     Answered answer = co_await ask_in_share(call.exchange, call.foundation.shares->searches, std::move(start),
-                                            "the request timed out", /*asks_engine=*/true);
+                                            "the request timed out", engine_timeout(call.exchange->limits));
     if (answer || answer.error().rule != loop::kSearchUserPending || attempts_left == 0) co_return answer;
     pause.expires_after(std::chrono::milliseconds{250});
     co_await pause.async_wait(asio::use_awaitable);

@@ -170,8 +170,9 @@ Answer sample_topic(Call& call) {
     std::function<void(std::function<void(Simulated)>)> simulate = [&](std::function<void(Simulated)> answer) {
       monitor.simulate_pipeline(cluster, simulation_of(pipeline, items), std::move(answer));
     };
-    ESAAS_CO_TRY(const auto simulated, co_await ask_in_share(call.exchange, call.foundation.shares->searches,
-                                                             std::move(simulate), "the request timed out", true));
+    ESAAS_CO_TRY(const auto simulated,
+                 co_await ask_in_share(call.exchange, call.foundation.shares->searches, std::move(simulate),
+                                       "the request timed out", engine_timeout(call.exchange->limits)));
     take_simulated(simulated, items);
   }
   co_return http::json_response(json::object{{"items", std::move(items)}});

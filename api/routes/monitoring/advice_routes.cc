@@ -74,7 +74,7 @@ asio::awaitable<Result<Examined>> examine_now(const Call& call, std::shared_ptr<
       monitor->inspect(cluster, [share, answer = std::move(answer)](Inspected read) { answer(std::move(read)); });
     };
     bodies = co_await ask_in_share(call.exchange, call.foundation.shares->inspections, std::move(start),
-                                   "the cluster was not inspected", /*asks_engine=*/true);
+                                   "the cluster was not inspected", engine_timeout(call.exchange->limits));
   }
   if (!bodies && bodies.error().code == ErrorCode::kResourceExhausted) co_return std::unexpected(bodies.error());
   std::function<Result<Examined>()> run = [&foundation = call.foundation, history = history_of(call), cluster, share,

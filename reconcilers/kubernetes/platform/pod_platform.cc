@@ -32,6 +32,8 @@ constexpr int kRoundsInARow = 4;
 constexpr Duration kLookAgain = std::chrono::seconds{2};
 /// A Pod that starts sooner needs no explanation.
 constexpr Duration kUsualStart = std::chrono::seconds{10};
+/// A cluster at rest is not planned, although its answers and its conditions age.
+constexpr Duration kSweepEvery = std::chrono::seconds{10};
 constexpr Duration kLedgerLag = std::chrono::seconds{10};
 
 bool is_news_to_plans(const std::vector<reconcile::LedgerLine>& before,
@@ -198,11 +200,16 @@ std::optional<Time> PodPlatform::next() const {
   std::optional<Time> first = earliest({writes_.next(), alarms_.next()});
   for (const Reflector& reflector : reflectors_) first = earliest({first, reflector.next()});
   if (!is_connected_) return first;
-  if (!unannounced_.empty()) first = earliest({first, announce_at_});
+  if (!books_.empty())
+    first = earliest({first, unannounced_.empty() ? std::max(sweep_at_, announce_at_) : announce_at_});
   return woken_.empty() && !has_news_for_plans_ ? earliest({first, ledger_due_}) : started_at_;
 }
 
 void PodPlatform::announce(Time now) {
+  if (now >= sweep_at_) {
+    for (const auto& [name, books] : books_) unannounced_.insert(name);
+    sweep_at_ = now + kSweepEvery;
+  }
   if (unannounced_.empty()) return;
   reports::Situation situation = events_.situation_at(now);
   for (std::size_t done = 0; done < kClustersPerTurn && !unannounced_.empty(); ++done) {
@@ -210,6 +217,9 @@ void PodPlatform::announce(Time now) {
     last_announced_ = std::move(unannounced_.extract(next == unannounced_.end() ? unannounced_.begin() : next).value());
     const state::Cluster* cluster = context_.journal.state().find_cluster(last_announced_);
     if (cluster == nullptr) continue;
+    const auto books = books_.find(last_announced_);
+    if (books != books_.end() && books->second.basis != basis_of(cluster, books->second, now))
+      woken_.insert(last_announced_);
     secrets_.tend(*cluster, now);
     events_.tell(*cluster, situation);
   }

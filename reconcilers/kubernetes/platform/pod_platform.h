@@ -103,6 +103,7 @@ class PodPlatform final : public loop::Platform {
   std::set<std::string> unannounced_;  // clusters whose Secret or conditions may have changed
   std::string last_announced_;
   Time announce_at_;
+  Time sweep_at_;
   OthersUse others_;
   Time others_asked_at_;
   std::vector<std::function<void(Result<reconcile::Ledger>)>> comparisons_;  // that wait for `others_`

@@ -15,9 +15,13 @@ namespace {
 /// Of /etc only what programs need in order to run: credentials lie there too.
 constexpr std::string_view kSystemMounts = R"sh(
 command -v bwrap >/dev/null || { echo 'ERROR: This agent cannot confine tasks: install bubblewrap on it.' >&2; exit 1; }
+set -- --unshare-user --unshare-pid --unshare-ipc --cap-drop ALL --die-with-parent
+case $(bwrap --help) in *--disable-userns*) set -- "$@" --disable-userns;;
+  *) echo 'WARN: With bubblewrap before 0.8, this task can create user namespaces of its own.' >&2;; esac
+bwrap "$@" --ro-bind / / true || {
+  echo 'ERROR: This agent cannot confine tasks: allow user namespaces for task_user. On Ubuntu, AppArmor must allow them for bwrap.' >&2; exit 1; }
 sandbox=$(pwd -P)
-set -- --unshare-user --unshare-pid --unshare-ipc --disable-userns --cap-drop ALL --die-with-parent \
-  --proc /proc --dev /dev --tmpfs /tmp
+set -- "$@" --proc /proc --dev /dev --tmpfs /tmp
 for path in /usr /bin /sbin /lib* /sys /etc/alternatives /etc/ld.so.* /etc/passwd /etc/group /etc/nsswitch.conf \
   /etc/host* /etc/resolv.conf /etc/gai.conf /etc/services /etc/protocols /etc/localtime /etc/timezone /etc/os-release \
   /etc/ssl/certs /etc/ssl/openssl.cnf /etc/pki/tls/certs /etc/pki/ca-trust /etc/java* /etc/python3*; do

@@ -40,6 +40,9 @@ export function Security({ cluster: { following, spec }, can, root }: SectionPro
             <div class="field-row">
               <Select label={t("Role")} options={optionsOf(USER_ROLES)} {...user.at("role").text()} />
               <Password of={user} />
+              {(spec?.platform || user.at("publish").exists) && (
+                <Checkbox label={t("Publish the password in a Kubernetes Secret")} {...user.at("publish").flag()} />
+              )}
             </div>
           )}
         </Named>
