@@ -17,10 +17,12 @@
 #include "reconcilers/nodes/rules/calendar_rules.h"
 #include "reconcilers/nodes/rules/node_rules.h"
 #include "reconcilers/nodes/rules/operation_rules.h"
+#include "reconcilers/nodes/rules/way_off_agent.h"
 #include "reconcilers/nodes/stand_ins.h"
 #include "reconcilers/nodes/volumes/evacuation.h"
 #include "reconcilers/nodes/volumes/release.h"
 #include "reconcilers/plan/facts/group_members.h"
+#include "reconcilers/plan/facts/last_copies.h"
 #include "reconcilers/plan/facts/master_count.h"
 
 namespace esaas::reconcile {
@@ -110,6 +112,19 @@ void hold_stranger_on_platform(const View& view, Draft& draft, const Node& node,
               {}});
 }
 
+/// A drain of its machine waits for its replacement, and the scheduler's words do not say why one is needed.
+void hold_needed_node(const View& view, Draft& draft, const Node& node, const Node& old) {
+  if (!is_unscheduled(node) || !is_left(view, old.place().agent_id()) || !cannot_be_missed(view, old)) return;
+  if (const auto shard = last_copies_on(view, old).any) {
+    return draft.hold(rule::kKeepsLastStartedCopy, old.name(),
+                      {"The node has the only copy of shard " + name_of(*shard) +
+                           ", so it runs until it has moved. Give that index a replica, or add a machine.",
+                       {shard_figure(*shard)}});
+  }
+  draft.hold(rule::kKeepsQuorumOfMasters, old.name(),
+             {"The cluster has no master without the node, so it runs until it has moved. Add a machine.", {}});
+}
+
 /// After a cancelled resize or move, the node that is being drained is the one that fits. Its replacement leaves next.
 bool keep_replaced_node(const View& view, Draft& draft) {
   const state::Cluster& cluster = view.cluster();
@@ -147,6 +162,7 @@ bool finish_replacements(const View& view, Draft& draft) {
     } else if (!is_joined(node)) {
       draft.check_soon();
       hold_stranger_on_platform(view, draft, node, *old);
+      hold_needed_node(view, draft, node, *old);
       if (view.has_kind(node)) continue;  // a broken companion delays no other group
     } else if (view.is_companion(*old) || is_allowed(Before::kReplacement, view, draft, *old)) {
       draft.act(action::kRemoveNodes, removal_of(view, *old, node.name() + " replaces it."));

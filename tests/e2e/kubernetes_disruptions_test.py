@@ -47,6 +47,11 @@ class Disruptions(KubernetesStory):
         self.learn_addresses()
         ask(self.known[0], "/books", {"settings": {"number_of_shards": 3, "number_of_replicas": 0}}, "PUT", timeout=60)
         self.wait_allowed(0)
+        machine = self.machines()["data-0"]
+        self.lab.kubectl("cordon", machine)
+        self.esaas.wait("why names the index", lambda: "only copy of shard" in " ".join(self.esaas.run("why", "cluster", self.name).stdout.split()))
+        self.lab.kubectl("uncordon", machine)
+        self.esaas.wait("it stays", lambda: len(self.esaas.nodes(self.name)) == 3)
         ask(self.known[0], "/books/_settings", {"number_of_replicas": 1}, "PUT", timeout=60)
         self.wait_allowed(1)
 

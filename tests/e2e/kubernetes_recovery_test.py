@@ -8,7 +8,7 @@ from pathlib import Path
 
 from documents import ask
 from engines import document_type
-from kubernetes_story import KubernetesStory
+from kubernetes_story import SMALL, KubernetesStory
 from on_kubernetes import NAMESPACE, main
 
 VERSION = sys.argv[2]
@@ -38,7 +38,7 @@ class Recovery(KubernetesStory):
         ask(self.known[0], f"/books/{document_type(VERSION)}/1?refresh=true", {"title": "kept"}, "PUT", timeout=60)
         self.check_documents("at first")
 
-    def take_over(self, meanwhile=lambda: None):
+    def lose_log(self, meanwhile=lambda: None):
         former = self.esaas.json("installation", "show")["installation"]
         self.esaas.stop()
         shutil.rmtree(self.esaas.data)
@@ -51,6 +51,9 @@ class Recovery(KubernetesStory):
         assert "data-3" in self.esaas.run("installation", "take-over", self.installations[0]).stdout
         for name in self.installations:
             self.esaas.run("installation", "take-over", name, "--yes")
+
+    def take_over(self, meanwhile=lambda: None):
+        self.lose_log(meanwhile)
         self.create_of(VERSION, 3, "--no-security")
         self.do("proxy set", "--count", "1")
 
@@ -90,9 +93,23 @@ class Recovery(KubernetesStory):
         self.esaas.wait("its nodes run", lambda: len(self.esaas.pods(self.name)) == 4)
         self.check_documents("restored")
 
+    def adopt_secured_pods(self):
+        if VERSION.startswith("2."):
+            return
+        self.do("security", "on", "--confirm", self.name)
+        self.lose_log()
+        said = self.esaas.run("cluster", "create", self.name, "--tenant", "shop", "--version", VERSION, "--nodes", "3", *SMALL, "--mem-mib", "768",
+                              "--disk-mib", "1024", "--wait", check=False)
+        assert said.returncode != 0 and f"restart {self.name} --full" in " ".join((said.stdout + said.stderr).split()), said
+        self.esaas.wait("the proxy is named", lambda: any("blocks the drain" in one["why"] for one in self.esaas.cluster(self.name)["holds"]))
+        self.do("restart", "--full", "--confirm", self.name)
+        self.do("proxy set", "--count", "1")
+        self.sign_in()
+        self.check_documents("with new keys")
+
     def run(self):
         self.installations = []
-        for step in (self.create, self.adopt_running_pods, self.adopt_volumes, self.restore_a_backup):
+        for step in (self.create, self.adopt_running_pods, self.adopt_volumes, self.restore_a_backup, self.adopt_secured_pods):
             step()
 
 

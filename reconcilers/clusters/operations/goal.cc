@@ -15,6 +15,7 @@
 #include "reconcilers/nodes/proxies/servers.h"
 #include "reconcilers/nodes/restarts/plugins.h"
 #include "reconcilers/nodes/rules/node_rules.h"
+#include "reconcilers/plan/facts/certificates.h"
 #include "reconcilers/plan/facts/group_members.h"
 #include "reconcilers/plan/facts/logins.h"
 #include "reconcilers/plan/facts/master_count.h"
@@ -222,6 +223,9 @@ std::optional<Outcome> outcome_of(const View& view, const state::Operation& oper
                          ".");
       return succeeded("Every task is stopped; reservations and data are kept.");
     case Kind::kCreate:
+      // It has adopted nodes. The restart that replaces their keys would wait for this operation.
+      if (auto refusal = refuse_lost_keys(view))
+        return Outcome{model::OPERATION_STATUS_FAILED, std::move(refusal->why)};
       if (serves_as_wanted(view) && is_as_green_as_can_be(view)) return succeeded("Every node has joined.");
       break;
     case Kind::kUpgrade:

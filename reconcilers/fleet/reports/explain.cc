@@ -93,6 +93,7 @@ void add_doing(const Cluster& cluster, const Node& node, std::vector<std::string
     doing.push_back(title + " is being drained: its shards are moving to other nodes.");
   if (node.has_restart()) {
     const char* stage = node.restart().prepared() ? "flushed and stopping" : "being prepared";
+    if (!state::may_run(node)) stage = "stopped";
     if (node.task().launch_seq() > node.restart().seq()) stage = "starting again";
     doing.push_back(fmt::format("{} has been restarting since {}: {} It is {}.", title,
                                 moment(node.restart().since_at_us()), node.restart().why(), stage));

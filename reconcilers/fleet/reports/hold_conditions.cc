@@ -28,6 +28,9 @@ struct HoldClass {
 };
 using HoldClasses = std::unordered_map<std::string_view, HoldClass>;
 
+constexpr Remedy kRemedyAtPlatform{"A platform administrator has to remove the cause that the message names.",
+                                   "esaas doctor"};
+
 void add_obstacles(HoldClasses& classes) {
   using namespace rule;
   const auto add = [&](std::initializer_list<std::string_view> rules, Remedy remedy) {
@@ -41,7 +44,7 @@ void add_obstacles(HoldClasses& classes) {
        kWaitsForRestartedNode, kRestartedNodesHaveJoined},
       traits_of(ConditionType::kNodeFails).remedy);
   add({kWaitsForMesosAnswer, kReleaseIsRefused, kLedgerDiffers},
-      {"A platform administrator has to check the master's reservations and access lists.",
+      {"A platform administrator has to compare the ledger with what the platform holds and allows.",
        "esaas ledger --cluster {cluster}"});
   add({kVersionInTheCatalogue, kCompanionCanBeLaunched, kAddressIsReachable},
       {"A platform administrator has to correct the configuration."});
@@ -63,7 +66,7 @@ void add_obstacles(HoldClasses& classes) {
   add({kSideOperationWaitsForSecurity}, {"Turn security on, or cancel the operation."});
   add({kCopyIsStalled}, {"The copy is retried. Check that both clusters are healthy."});
   add({kWritesAreBlocked}, {"This is retried. If a disk is full, free some space."});
-  add({kWaitsForPlatform}, traits_of(ConditionType::kPlatformDisconnected).remedy);
+  add({kWaitsForPlatform}, kRemedyAtPlatform);
   add({kClusterIsNotRed}, traits_of(ConditionType::kRed).remedy);
   add({kSideOperationWaitsForHealth, kElasticsearchDoesNotAnswer}, traits_of(ConditionType::kSilent).remedy);
 }
@@ -209,6 +212,9 @@ void report_holds(const state::Cluster& cluster, const state::Operation* active,
       kind = {ConditionType::kWaiting};
     if (hold.rule() == rule::kHealthUnknown) kind.remedy = remedy_for_silence(cluster);
     if (hold.rule() == rule::kWaitsForOffer) kind.remedy = remedy_for_placement(hold, kind.remedy);
+    if (const state::Node* node = state::find_node(cluster, hold.node());
+        hold.rule() == rule::kWaitsAfterFailure && node != nullptr && node->task().state() == model::TASK_STATE_ERROR)
+      kind.remedy = kRemedyAtPlatform;
     Condition& condition = reporter.add(kind.type, [&hold] { return hold.why(); }, hold.since_at_us());
     if (!kind.remedy.text.empty()) condition.remedy = kind.remedy;
     if (hold.rule() == rule::kWritesLackCopies || hold.rule() == rule::kWritesAreBlocked)

@@ -30,7 +30,8 @@ std::string reason_of(const reports::Condition& condition) {
 
 std::string message_of(const reports::Condition& condition) {
   const std::string node = condition.node.empty() ? "" : std::string(condition.node) + ": ";
-  return abridged(node + condition.message() + " " + condition.remedy_text(), kMessageBytesMax);
+  const std::string message = condition.message();
+  return abridged(node + message + (message.ends_with('.') ? " " : ". ") + condition.remedy_text(), kMessageBytesMax);
 }
 
 template <typename T>

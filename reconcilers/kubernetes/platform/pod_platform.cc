@@ -157,8 +157,10 @@ void PodPlatform::note_connection(Time now) {
   }
   for (const state::OrphanRelease& release : fleet.head.orphan_releases()) woken_.insert(release.cluster());
   have_machines_changed_ = true;
-  if (!is_connected)
-    return context_.ports.note("kubernetes_disconnected", {{"platform", options_.name}, {"why", problem()}});
+  if (!is_connected) {
+    const std::string why = problem().empty() ? "The objects are being listed again." : problem();
+    return context_.ports.note("kubernetes_disconnected", {{"platform", options_.name}, {"why", why}});
+  }
   context_.ports.note("kubernetes_connected", {{"platform", options_.name}});
   context_.failures.explain_recent(now, options_.name);
 }

@@ -22,8 +22,10 @@ using state::Node;
 std::optional<Refusal> backoff_is_over(const View& view, const LaunchSubject& subject) {
   const Node& node = subject.node;
   if (to_us(view.now()) >= node.not_before_at_us()) return std::nullopt;
+  const bool was_refused = node.task().state() == model::TASK_STATE_ERROR;
   return Refusal{
-      "Its last tasks failed one after another, so the next launch waits a while.",
+      was_refused ? "The platform refused its last task, so the next launch waits a while: " + node.task().message()
+                  : "Its last tasks failed one after another, so the next launch waits a while.",
       {figure("failures", node.failures()), figure("last_state", std::string(model::name_of(node.task().state()))),
        figure("not_before_at_us", static_cast<std::uint64_t>(node.not_before_at_us()))}};
 }

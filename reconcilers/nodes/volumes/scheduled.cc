@@ -7,6 +7,7 @@
 #include "core/gate/warrants.h"
 #include "core/model/ids.h"
 #include "core/state/following.h"
+#include "core/state/kept.h"
 #include "reconcilers/nodes/placement/usable_place.h"
 #include "reconcilers/nodes/placement/zone_spread.h"
 
@@ -45,9 +46,23 @@ void withdraw(const View& view, Draft& draft, const Node& node) {
   draft.act(action::kWithdrawPlace, std::move(event));
 }
 
+/// After a lost log, the cluster was created again without their group. Its disruption budget covers them all the same.
+void hold_unadopted_tasks(const View& view, Draft& draft) {
+  if (view.cluster().phase() != state::CLUSTER_PHASE_RUNNING) return;
+  for (const LedgerLine& line : view.input().ledger) {
+    if (line.status != LedgerStatus::kWithoutOwner || model::platform_kind_at(line.agent_id).makes_offers) continue;
+    if (line.theirs.mem_mib == 0 || state::group_of_volume(view.cluster(), line.place) != nullptr) continue;
+    draft.hold(rule::kLedgerDiffers, line.node,
+               {"Its Pod runs, but the cluster has no such group, so it blocks the drain of its machine. Add the group "
+                "or the proxies again, or delete the Pod.",
+                {figure("ledger", std::string(name_of(line.status)))}});
+  }
+}
+
 }  // namespace
 
 void reconcile_scheduled(const View& view, Draft& draft) {
+  hold_unadopted_tasks(view, draft);
   for (const Node& node : view.cluster().nodes()) {
     if (model::platform_kind(node.place()).makes_offers) continue;
     const bool is_intended = node.place_status() == state::PLACE_STATUS_INTENDED;
