@@ -61,6 +61,7 @@ components:
     export_format: {name: format, in: query, schema: {type: string, enum: [csv, jsonl, cloudevents, focus, focus-1.1, xlsx], default: csv}}
     export_limit: {name: limit, in: query, description: 'Records per page; default: all records as a stream', schema: {type: integer, minimum: 1, maximum: 10000}}
     format: {name: format, in: query, schema: {type: string, enum: [json, text, csv, jsonl, otlp], default: json}}
+    remote_url: {name: from, in: query, required: true, description: 'The URL of a [[remote]] table with take_over', schema: {type: string}}
     from: {name: from, in: query, description: 'Start: a date or time; for events an event number', schema: {type: string}}
     group: {name: group, in: query, schema: {type: string, enum: [cluster, tenant, interval], default: cluster}}
     health: {name: health, in: query, schema: {type: string, enum: [any, unknown, red, yellow, green], default: any}}

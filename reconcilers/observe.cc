@@ -10,6 +10,7 @@
 #include "core/state/fleet_state.h"
 #include "core/state/node_facts.h"
 #include "core/state/outage.h"
+#include "core/state/outside.h"
 #include "reconcilers/plan/facts/allocation_setting.h"
 #include "reconcilers/plan/facts/shard_facts.h"
 #include "reconcilers/plan/facts/transfers.h"
@@ -144,10 +145,11 @@ std::vector<event::Event> observe(const state::Cluster& cluster, const Observati
       }
     }
   }
-  if (shows_late_allocation(cluster, observation)) {
+  const bool is_ours = !state::is_watched(cluster);
+  if (is_ours && shows_late_allocation(cluster, observation)) {
     events.emplace_back().mutable_allocation_applied()->set_enable(std::string(kPrimariesOnly));
   }
-  if (shows_late_exclusions(cluster, observation)) {
+  if (is_ours && shows_late_exclusions(cluster, observation)) {
     auto& applied = *events.emplace_back().mutable_voting_exclusions_applied();
     for (const std::string& name : *observation.voting_exclusions) applied.add_nodes(name);
   }

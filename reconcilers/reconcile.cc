@@ -8,6 +8,7 @@
 #include "core/state/contents.h"
 #include "core/state/following.h"
 #include "core/state/node_files.h"
+#include "core/state/outside.h"
 #include "reconcilers/before7/abandoned_shards.h"
 #include "reconcilers/before7/minimum_master_nodes.h"
 #include "reconcilers/before7/recovery_guard.h"
@@ -26,6 +27,9 @@
 #include "reconcilers/nodes/launching.h"
 #include "reconcilers/nodes/leaving.h"
 #include "reconcilers/nodes/node_set.h"
+#include "reconcilers/nodes/outside/members.h"
+#include "reconcilers/nodes/outside/old_nodes.h"
+#include "reconcilers/nodes/outside/way_back.h"
 #include "reconcilers/nodes/placement/placement.h"
 #include "reconcilers/nodes/placement/zone_spread.h"
 #include "reconcilers/nodes/proxies/addresses.h"
@@ -82,10 +86,39 @@ void reconcile_address(const View& view, Draft& draft) {
   reconcile_outcome(view, draft);
 }
 
-void reconcile_running(const View& view, Draft& draft) {
-  if (state::is_released(view.cluster())) return reconcile_address(view, draft);
+/// Its companions, and what its owner asks for. No policy applies, and nothing is repaired.
+void reconcile_watched(const View& view, Draft& draft) {
   reconcile_steps(view, draft);
   reconcile_node_set(view, draft);
+  reconcile_recovery(view, draft);
+  reconcile_rehearsals(view, draft);
+  reconcile_growth(view, draft);
+  reconcile_launches(view, draft, choose_places(view, draft, may_place_companion, choose_kept_places(view, draft)));
+  reconcile_leaving(view, draft);
+  if (!ends_operation(draft)) reconcile_trial(view, draft);
+  reconcile_rollout(view, draft);
+  reconcile_recovery_guard(view, draft);
+  reconcile_servers(view, draft);
+  reconcile_addresses(view, draft);
+  reconcile_companions(view, draft);
+  reconcile_release(view, draft);
+  if (!ends_operation(draft)) reconcile_outcome(view, draft);
+  reconcile_side_operations(view, draft);
+  reconcile_renewal(view, draft);
+  reconcile_grants(view, draft);
+  reconcile_kept(view, draft);
+}
+
+void reconcile_running(const View& view, Draft& draft) {
+  if (state::is_released(view.cluster())) return reconcile_address(view, draft);
+  if (view.cluster().has_outside()) {
+    if (find_outside_nodes(view, draft) || retire_outside_nodes(view, draft)) return;
+    watch_former_nodes(view, draft);
+    if (is_left_alone(view)) return reconcile_watched(view, draft);
+  }
+  reconcile_steps(view, draft);
+  reconcile_node_set(view, draft);
+  reconcile_way_back(view, draft);
   reconcile_recovery(view, draft);
   reconcile_rehearsals(view, draft);
   reconcile_growth(view, draft);
@@ -143,7 +176,7 @@ void reconcile_suspended(const View& view, Draft& draft) {
 }
 
 void reconcile_deleted(const View& view, Draft& draft) {
-  if (pass_addresses_on(view, draft)) return;
+  if (forget_outside_nodes(view, draft) || pass_addresses_on(view, draft)) return;
   reconcile_steps(view, draft);
   reconcile_recovery(view, draft);
   reconcile_rehearsals(view, draft);
@@ -154,7 +187,7 @@ void reconcile_deleted(const View& view, Draft& draft) {
 }
 
 void reconcile_deleting(const View& view, Draft& draft) {
-  if (pass_addresses_on(view, draft)) return;
+  if (forget_outside_nodes(view, draft) || pass_addresses_on(view, draft)) return;
   reconcile_steps(view, draft);
   reconcile_recovery(view, draft);
   reconcile_rehearsals(view, draft);
@@ -212,7 +245,8 @@ Plan reconcile(const Input& input) {
     case state::CLUSTER_PHASE_DELETING: reconcile_deleting(view, draft); break;
     default: reconcile_running(view, draft); break;
   }
-  if (input.cluster.phase() != state::CLUSTER_PHASE_DELETING) reconcile_write_stop(view, draft);
+  if (input.cluster.phase() != state::CLUSTER_PHASE_DELETING && !state::is_watched(input.cluster))
+    reconcile_write_stop(view, draft);
   hold_refused_settings(view, draft);
   if (input.cluster.phase() == state::CLUSTER_PHASE_RUNNING) hold_excess(view, draft);
   if (is_under_way(view) && !waits_for_offers_alone(view, draft)) draft.check_soon();
@@ -262,7 +296,9 @@ std::optional<Quantities> least_room_wanted(const state::Cluster& cluster) {
 }
 
 bool wants_observation(const state::Cluster& cluster) {
-  if (!cluster.active_operation().empty() || !cluster.exclusions_intended().empty()) return true;
+  if (!cluster.active_operation().empty() ||
+      (!cluster.exclusions_intended().empty() && state::excludes_for_a_while(cluster)))
+    return true;
   if (!cluster.side_operations().empty()) return true;
   const auto is_open = [](const state::ElasticsearchRequest& request) { return !request.answered(); };
   if (std::ranges::any_of(cluster.requests(), is_open)) return true;
@@ -275,6 +311,7 @@ bool wants_observation(const state::Cluster& cluster) {
   if (!cluster.allocation_applied().empty()) return true;
   if (!cluster.voting_exclusions_intended().empty() || !cluster.voting_exclusions_applied().empty()) return true;
   if (cluster.health().status() != model::HEALTH_STATUS_GREEN) return true;
+  if (cluster.spec().outside() && state::has_own_engine(cluster)) return true;
   return std::ranges::any_of(cluster.nodes(), [&](const Node& node) {
     const model::NodeGroup* group = state::find_group(cluster.spec(), node.group());
     if (group != nullptr && state::is_companion(*group)) return false;

@@ -52,6 +52,7 @@ void add_campaign_commands(CLI::App& app, Session& session, Action& action);
 void add_calendar_commands(CLI::App& app, Session& session, Action& action);
 void add_versions_command(CLI::App& app, const Session& session, Action& action);
 void add_platforms_command(CLI::App& app, const Session& session, Action& action);
+void add_adopt_commands(CLI::App& cluster, const Session& session, Action& action);
 void add_platform_move(CLI::App& cluster, const Session& session, Action& action);
 /// Below `esaas cluster`.
 void add_node_lost_command(CLI::App& cluster, Session& session, Action& action);

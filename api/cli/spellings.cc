@@ -138,8 +138,8 @@ constexpr auto kJobs = std::to_array<Job>({
     {"", "Serve tenants", "tenant person token usage bill"},
     {"", "Run the service", "serve gateway installation agent capacity backup log sink completion"},
     {"cluster", "Look", "list show timeline logs search"},
-    {"cluster", "Create and delete", "create import edit label suspend resume protect delete undelete"},
-    {"cluster", "Nodes", "scale group restart upgrade configure plugin keystore move node-lost reinstate"},
+    {"cluster", "Create and delete", "create adopt import edit label suspend resume protect delete undelete"},
+    {"cluster", "Nodes", "scale group restart upgrade configure plugin keystore move old-node node-lost reinstate"},
     {"cluster", "Data", "index indexer content lifecycle policy snapshot repository follower"},
     {"cluster", "Access", "proxy rate-limit security user kibana companion"},
 });

@@ -74,7 +74,8 @@ kubernetes::Options read_options(TableReader& reader) {
   kubernetes::Options options;
   options.name = "kubernetes";
   reader.text("name", options.name);
-  if (!re2::RE2::FullMatch(options.name, kNamePattern) || options.name == model::kMesos)
+  if (!re2::RE2::FullMatch(options.name, kNamePattern) || options.name == model::kMesos ||
+      options.name == model::kOutside)
     reader.mistake("name", "must be up to 30 lower-case letters, digits and hyphens, and not mesos");
   reader.text("image", options.image);
   if (options.image.empty()) reader.mistake("image", "is missing: name the image in which archives and commands run");

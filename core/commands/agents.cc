@@ -7,9 +7,11 @@
 #include "core/commands/begin.h"
 #include "core/commands/calendars.h"
 #include "core/commands/checks.h"
+#include "core/commands/outside.h"
 #include "core/commands/validate.h"
 #include "core/events/event.pb.h"
 #include "core/state/kept.h"
+#include "core/state/outside.h"
 #include "core/state/timetable.h"
 
 namespace esaas::command {
@@ -40,7 +42,7 @@ Result<Agent> find_agent(const state::FleetState& state, const std::string& name
   };
   for (const auto& [cluster_name, cluster] : state.clusters) {
     for (const Node& node : cluster.nodes()) {
-      if (has_place(node) && model::has_machine(node.place()))
+      if (has_place(node) && model::has_machine(node.place()) && !state::is_outside(node))
         look_at(node.place().agent_id(), node.place().hostname());
     }
   }
@@ -103,12 +105,22 @@ Result<Events> declare_node_lost(const state::FleetState& state, const DeclareLo
     return fail(ErrorCode::kNotFound, "there is no cluster " + command.cluster);
   }
   const Node* node = state::find_node(*cluster, command.node);
+  if (command.is_only_of_old_node && (node == nullptr || !state::is_outside(*node)))
+    return fail(ErrorCode::kNotFound, "cluster " + command.cluster + " does not count on an old node " + command.node,
+                "node");
   if (node == nullptr) {
     return fail(ErrorCode::kNotFound, "cluster " + command.cluster + " has no node " + command.node, "node");
   }
   if (!has_place(*node)) {
     return fail(ErrorCode::kConflict, "node " + command.node + " has no reservation, so it cannot be declared lost",
                 "node", "has_place");
+  }
+  if (state::is_outside(*node)) {
+    ESAAS_TRY(event::Event event, declare_disabled(*node, command.reason));
+    event.set_cluster(cluster->name());
+    event.set_tenant(cluster->tenant());
+    attribute_with_request(event, context);
+    return Events{std::move(event)};
   }
   if (is_seen(*node)) return refuse_seen(*cluster, *node);
   return Events{declared_lost(*cluster, *node, command, context)};

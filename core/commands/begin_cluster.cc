@@ -69,6 +69,7 @@ Events begin_create(const std::string& id, const model::CreateCluster& request) 
   payload.set_tenant(request.tenant());
   *payload.mutable_spec() = request.spec();
   *payload.mutable_labels() = request.labels();
+  if (request.has_origin()) *payload.mutable_origin() = request.origin();
   for (model::NodeGroup& group : *payload.mutable_spec()->mutable_node_groups()) {
     *group.mutable_settings() = merged({}, group.settings());
   }

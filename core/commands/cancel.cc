@@ -229,8 +229,9 @@ Events specification_back(const state::Cluster& cluster, const model::ClusterSpe
     events.push_back(keystore_changed(cluster, before.keystore()));
   if (now.security() != before.security())
     events.emplace_back().mutable_security_changed()->set_enabled(before.security());
-  if (now.platform() != before.platform())
+  if (now.platform() != before.platform() || (now.outside() && !before.outside()))
     events.push_back(platform_changed(cluster, model::platform_of(before), true));
+  if (before.outside() && !now.outside()) events.push_back(platform_changed(cluster, model::kOutside, true));
   if (now.access().SerializeAsString() != before.access().SerializeAsString()) {
     event::ProxyAccessChanged& payload = *events.emplace_back().mutable_proxy_access_changed();
     *payload.mutable_before() = now.access();

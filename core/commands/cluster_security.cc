@@ -59,9 +59,15 @@ Result<void> validate(const model::SetSecurity& request) {
 }
 
 Result<void> validate(const model::ClusterUser& request) {
+  constexpr int kPatternsMax = 100;
   ESAAS_CHECK(validate_user_name(request.name()));
   if (request.role() == model::USER_ROLE_UNSPECIFIED)
     return refuse("role", "must be reader, writer or admin", "required");
+  if (request.indices_size() > kPatternsMax)
+    return refuse("indices", "has too many entries; the maximum is " + std::to_string(kPatternsMax), "indices_max");
+  if (!request.indices().empty() && request.role() == model::USER_ROLE_ADMIN)
+    return refuse("indices", "cannot limit an admin, who could change that", "indices_of_admin");
+  for (const std::string& pattern : request.indices()) ESAAS_CHECK(validate_word(pattern, "indices", "._-+*", 255));
   return validate_word(request.secret_id(), "secret_id", "._/-", 128);
 }
 

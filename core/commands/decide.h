@@ -276,6 +276,7 @@ struct DeclareLost {
   std::string cluster = {};
   std::string node = {};
   std::string reason;
+  bool is_only_of_old_node = false;  ///< which loses nothing, so that a tenant's operator may say it
 };
 
 /// An alert fires or has ended. Without a caller the controller has found that out itself.

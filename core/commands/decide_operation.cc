@@ -19,6 +19,7 @@
 #include "core/commands/kibana_versions.h"
 #include "core/commands/kinds.h"
 #include "core/commands/operation_queue.h"
+#include "core/commands/outside.h"
 #include "core/commands/platforms.h"
 #include "core/commands/repositories.h"
 #include "core/commands/second_chance.h"
@@ -72,6 +73,7 @@ Result<void> check_create(const state::FleetState& state, const model::CreateClu
     const char* what = is_kept ? " is deleted but still kept: undelete it, or delete it with --now" : " exists";
     return fail(ErrorCode::kAlreadyExists, "name: cluster " + request.name() + what, "name", "unique");
   }
+  ESAAS_CHECK(check_origin(state, request, context));
   return check_secrets(request.spec().access(), request.name(), "spec.access");
 }
 
@@ -209,6 +211,7 @@ Result<Events> decide_settled(const state::FleetState& state, const SubmitOperat
     ESAAS_CHECK(add_freeze_override(state, *cluster, id, context, events));
   ESAAS_CHECK(admit(state, cluster, command.request));
   const bool waits = cluster != nullptr && must_wait(state, *cluster, command.request);
+  if (cluster != nullptr && !waits) ESAAS_CHECK(check_outside(*cluster, command.request));
   if (!waits) {
     ESAAS_TRY(Events begun, begin_operation(state, cluster, id, command.request));
     for (event::Event& event : begun) events.push_back(std::move(event));

@@ -14,6 +14,7 @@
 #include "core/commands/copies.h"
 #include "core/commands/corrections.h"
 #include "core/commands/kinds.h"
+#include "core/commands/outside.h"
 #include "core/commands/second_chance.h"
 #include "core/events/event.pb.h"
 #include "core/model/request.h"
@@ -124,6 +125,7 @@ Result<void> check_still_fits(const state::FleetState& state, const state::Clust
   ESAAS_CHECK(check_keeping(cluster, request));
   ESAAS_CHECK(check_following(state, cluster, request));
   ESAAS_CHECK(check_security(cluster, request));
+  ESAAS_CHECK(check_outside(cluster, request));
   return admit(state, &cluster, request);
 }
 

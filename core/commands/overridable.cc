@@ -27,6 +27,7 @@ constexpr std::string_view kRefused =
 constexpr std::string_view kBeside =
     "it only reports what a side operation is waiting for: cancel the operation to stop waiting";
 constexpr std::string_view kCalendar = "it holds a whole campaign: use esaas campaign override instead";
+constexpr std::string_view kOwner = "only the owner of the old nodes can start, stop or change them";
 constexpr std::string_view kNoRule = "it only reports what the operation is waiting for, which cannot be skipped";
 
 constexpr std::array kBinding{
@@ -48,6 +49,10 @@ constexpr std::array kBinding{
     Binding{rule::kWaitsForOwnAgent, kOutside},
     Binding{rule::kWaitsForPlatform, kPlatform},
     Binding{rule::kWaitsForOtherNetwork, kPlatform},
+    Binding{rule::kWaitsForOldNode, kOwner},
+    Binding{rule::kOldNodeMayStop, kOwner},
+    Binding{rule::kOldNodeHasReturned, kOwner},
+    Binding{rule::kUnknownMember, kOwner},
     Binding{rule::kWaitsForKeptVolume, kOutside},
     Binding{rule::kWaitsForUnreachableTask, kOutside},
     Binding{rule::kWaitsForMesosAnswer, kOutside},

@@ -10,6 +10,7 @@
 #include "core/commands/validate.h"
 #include "core/events/event.pb.h"
 #include "core/model/address.h"
+#include "core/state/outside.h"
 #include "core/state/platforms.h"
 
 namespace esaas::command {
@@ -41,11 +42,12 @@ Result<void> check_networks(const state::Cluster& cluster, const std::string& ta
   for (const state::Node& node : cluster.nodes()) {
     const std::string_view source = model::platform_of(node.place());
     if (!node.has_place() || source == target) continue;
+    if (state::is_outside(node) && !model::platform_kind(target).isolates_tasks) continue;
     if (model::address_of(node.place()).starts_with("127.")) {
       return refuse_for_copy(cluster, target,
                              "node " + node.name() + " listens on a loopback address, which no Pod reaches");
     }
-    if (!platforms.reach_each_other(source, target)) {
+    if (!state::is_outside(node) && !platforms.reach_each_other(source, target)) {
       return refuse_for_copy(
           cluster, target,
           fmt::format("kubernetes.reaches does not say that {} and {} reach each other", source, target));
@@ -87,7 +89,7 @@ Result<void> check_platform(const state::Cluster* cluster, const model::Request&
   if (request.has_register_repository() && !is_bucket_type(request.register_repository().type()))
     return check_snapshot_folder(platforms, model::platform_of(cluster->spec()), "type");
   const std::string& target = request.move().platform();
-  if (target.empty()) return {};
+  if (target.empty() || target == model::kOutside) return {};
   ESAAS_CHECK(check_is_configured(platforms, target, "platform"));
   if (std::ranges::count(cluster->repositories(), "fs", &model::Repository::type) > 0)
     ESAAS_CHECK(check_snapshot_folder(platforms, target, "platform"));
@@ -97,7 +99,7 @@ Result<void> check_platform(const state::Cluster* cluster, const model::Request&
 event::Event platform_changed(const state::Cluster& cluster, std::string_view platform, bool keeps_former_proxies) {
   event::Event event;
   event::ClusterPlatformChanged& payload = *event.mutable_cluster_platform_changed();
-  payload.set_before(std::string(model::platform_of(cluster.spec())));
+  payload.set_before(std::string(model::engine_platform_of(cluster.spec())));
   payload.set_after(std::string(platform));
   payload.set_keeps_former_proxies(keeps_former_proxies);
   return event;
@@ -105,7 +107,7 @@ event::Event platform_changed(const state::Cluster& cluster, std::string_view pl
 
 Result<Events> begin(const state::Cluster& cluster, const std::string& id, const model::MoveCluster& request) {
   ESAAS_CHECK(must_run(cluster));
-  const std::string present(model::platform_of(cluster.spec()));
+  const std::string present(model::engine_platform_of(cluster.spec()));
   const std::string& target = request.platform().empty() ? present : request.platform();
   if (target == present && !(request.release_proxies() && has_former_proxies(cluster))) {
     return fail(ErrorCode::kConflict,

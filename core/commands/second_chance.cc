@@ -124,7 +124,12 @@ const state::Node* node_that_swaps(const state::Cluster& cluster, const model::K
     only = &node;
   }
   const model::NodeGroup* group = state::group_of_volume(cluster, kept.name());
-  return only != nullptr && group != nullptr && only->group() == group->name() ? only : nullptr;
+  if (only == nullptr || group == nullptr || only->group() != group->name()) return nullptr;
+  // Another node that came while this one had its present volume was its peer, and may lack the votes to start alone.
+  const auto own = model::parse_id(only->place().volume_id());
+  const auto other = model::parse_id(kept.name());
+  const bool was_peer = own && other && own->node != other->node && own->seq < other->seq && only->name() == own->node;
+  return was_peer ? nullptr : only;
 }
 
 Events cancel_restore(const state::Cluster& cluster, const model::RestoreKept& request) {

@@ -55,7 +55,8 @@ bool names_foreign_file(const model::Setting& setting) {
     return true;
   // Attributes are labels, and a bucket's base path is none of the machine.
   if (key.starts_with("node.attr.") || key.ends_with("base_path")) return false;
-  if (!contains(kFileWords, std::string_view(key).substr(key.find_last_of("._") + 1))) return false;
+  if (!contains(kFileWords, std::string_view(key).substr(key.find_last_of("._") + 1)) && !key.contains(".files."))
+    return false;
   return std::ranges::any_of(std::string_view(setting.value()) | std::views::split(','),
                              [](const auto& one) { return leaves_folder(std::string_view(one.begin(), one.end())); });
 }

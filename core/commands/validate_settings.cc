@@ -1,5 +1,7 @@
 #include "core/commands/validate_settings.h"
 
+#include <re2/re2.h>
+
 #include <algorithm>
 #include <array>
 #include <map>
@@ -71,6 +73,17 @@ constexpr std::array kKeptOnNodes{
     Kept{"security.manager.enabled", "it restricts what plugins may do"},
 };
 
+/// Sign-on and audit are the owner's. The controller is known by its certificate or in realms of its own, whatever
+/// these say (reconcilers/engines/launch/secured.h).
+bool is_owners_part_of_security(const std::string& key) {
+  static const re2::RE2 kOpen(
+      R"(plugins\.security\.((audit|restapi)\..+|(nodes_dn|authcz\.admin_dn)\.[1-9]\d*|cache\.ttl_minutes|)"
+      R"(unsupported\.restapi\.allow_securityconfig_modification)|)"
+      R"(xpack\.security\.(audit|authc\.(realms|token|api_key))\..+)");
+  static const re2::RE2 kOurRealms(R"(\.realms\.(file|native|esaas_\w*)\.)");
+  return re2::RE2::FullMatch(key, kOpen) && !re2::RE2::PartialMatch(key, kOurRealms);
+}
+
 /// A stored setting in another spelling can still be removed.
 template <typename Table>
 const Kept* find_kept(const Table& table, const model::Setting& setting) {
@@ -130,7 +143,8 @@ Result<void> validate_node_settings(const Settings& settings, const std::string&
   ESAAS_CHECK(validate_settings(settings, field, unset_allowed));
   for (int i = 0; i < settings.size(); ++i) {
     const std::string one = field + "[" + std::to_string(i) + "]";
-    ESAAS_CHECK(refuse_kept(find_kept(kKeptOnNodes, settings[i]), one, settings[i].key()));
+    if (!is_owners_part_of_security(settings[i].key()))
+      ESAAS_CHECK(refuse_kept(find_kept(kKeptOnNodes, settings[i]), one, settings[i].key()));
     if (settings[i].unset() || !names_foreign_file(settings[i])) continue;
     return refuse(one + ".key", settings[i].key() + " names a file or program outside of the node's own folders",
                   "own_files");

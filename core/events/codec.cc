@@ -10,6 +10,8 @@
 namespace esaas::event {
 
 std::uint32_t reader_needed_for(const Event& event) {
+  if (event.operation_requested().request().create().has_origin() || event.cluster_created().has_origin()) return 3;
+  if (event.operation_requested().request().set_user().indices_size() > 0) return 3;
   const auto regroups = [](const model::Request& request) {
     return request.scale().has_add() || request.scale().remove() || request.resize().has_placement();
   };

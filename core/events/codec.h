@@ -14,9 +14,10 @@ namespace esaas::event {
 /// The version of the payloads that this program writes.
 inline constexpr std::uint32_t kSchemaVersion = 1;
 /// The version of the reader that this program is: it refuses events that ask for a higher one.
-inline constexpr std::uint32_t kReaderVersion = 2;
+inline constexpr std::uint32_t kReaderVersion = 3;
 
-/// The oldest reader that folds the event correctly. Version 1 would skip the fields that add, remove and place groups.
+/// The oldest reader that folds the event correctly. Version 1 would skip the fields that add, remove and place groups,
+/// and version 2 would start nodes for a cluster that is only watched, or give a user all indices.
 std::uint32_t reader_needed_for(const Event& event);
 
 /// The bytes as the log stores them: deterministic for one version of the schema.

@@ -193,6 +193,8 @@ void visit(const Event& event, Visitor&& visitor) {
     case Event::kClusterPlatformChanged: return std::forward<Visitor>(visitor)(event.cluster_platform_changed());
     case Event::kPlaceScheduled: return std::forward<Visitor>(visitor)(event.place_scheduled());
     case Event::kPlaceAddressed: return std::forward<Visitor>(visitor)(event.place_addressed());
+    case Event::kOutsideNodeFound: return std::forward<Visitor>(visitor)(event.outside_node_found());
+    case Event::kOutsideNodeChanged: return std::forward<Visitor>(visitor)(event.outside_node_changed());
     case Event::kVolumeStatusChanged: return std::forward<Visitor>(visitor)(event.volume_status_changed());
     case Event::PAYLOAD_NOT_SET: return;
   }

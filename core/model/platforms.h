@@ -14,6 +14,8 @@
 namespace esaas::model {
 
 inline constexpr std::string_view kMesos = "mesos";
+/// Where the nodes are that a cluster's owner runs. Nothing can be started or stopped there (decision 0062).
+inline constexpr std::string_view kOutside = "outside";
 
 /// What differs between kinds of platforms.
 struct PlatformKind {
@@ -44,6 +46,9 @@ inline constexpr PlatformKind kKubernetesKind{.name = "kubernetes",
                                               .isolates_tasks = true,
                                               .probes_nodes = true,
                                               .restarts_tasks = true};
+
+inline constexpr PlatformKind kOutsideKind{
+    .name = kOutside, .title = "The cluster", .disk_class = "disk", .isolates_tasks = true};
 
 /// Of a task that has a network of its own.
 inline constexpr std::uint32_t kHttpPort = 9200;
@@ -78,8 +83,13 @@ inline std::string_view platform_of_agent(std::string_view agent_id) {
 }
 inline std::string_view platform_of(const Place& place) { return platform_of_agent(place.agent_id()); }
 inline std::string_view platform_of(const ClusterSpec& spec) { return spec.has_platform() ? spec.platform() : kMesos; }
+/// Of its engine, which may differ from that of its companions.
+inline std::string_view engine_platform_of(const ClusterSpec& spec) {
+  return spec.outside() ? kOutside : platform_of(spec);
+}
 
 inline const PlatformKind& platform_kind(std::string_view platform) {
+  if (platform == kOutside) return kOutsideKind;
   return platform == kMesos ? kMesosKind : kKubernetesKind;
 }
 inline const PlatformKind& platform_kind(const Place& place) { return platform_kind(platform_of(place)); }

@@ -1,5 +1,5 @@
 #pragma once
-// A cluster outside ESaaS that the configuration allows to be copied. A plain value without secrets.
+// A cluster outside ESaaS that the configuration allows to be copied, or taken over. A plain value without secrets.
 
 #include <cstdint>
 #include <optional>
@@ -17,7 +17,10 @@ struct RemoteCluster {
   std::vector<std::string> tenants = {};  ///< that may copy it; "*": all
   std::string ca_file = {};               ///< on the controller's machine; empty: the system's authorities
   std::string username = {};
-  std::string password_file = {};  ///< on the controller's machine
+  std::string password_file = {};          ///< on the controller's machine
+  bool take_over = false;                  ///< the tenants may also adopt it
+  std::string ca_key_file = {};            ///< of the first certificate in `ca_file`, for a take-over
+  std::vector<std::string> nodes_dn = {};  ///< by which the nodes of a secured OpenSearch know each other
 
   [[nodiscard]] bool admits(std::string_view tenant) const;
 };

@@ -26,6 +26,7 @@ bool is_same_definition(const model::NodeGroup& left, const model::NodeGroup& ri
 }
 
 bool needs_replacement(const Cluster& cluster, const model::NodeGroup& group, const Node& node) {
+  if (cluster.spec().outside() && !is_companion(group)) return false;  // only its owner can start one there
   if (is_elsewhere(cluster, node)) return !is_former_proxy(cluster, node) && !is_unscheduled(node);
   if (node.place().has_outdated() || !model::equal(node.resources(), group.resources())) return true;
   const model::LaunchInputs& inputs = node.task().inputs();

@@ -26,6 +26,7 @@
 #include "core/state/monitoring.h"
 #include "core/state/node_files.h"
 #include "core/state/outage.h"
+#include "core/state/outside.h"
 #include "core/state/people.h"
 #include "core/state/platforms.h"
 #include "core/state/security.h"

@@ -83,6 +83,11 @@ Cluster begin_cluster(const event::ClusterCreated& payload, const event::Event& 
   cluster.mutable_next_ordinals()->Resize(payload.spec().node_groups_size(), 0);
   cluster.mutable_health()->set_status(model::HEALTH_STATUS_UNKNOWN);
   cluster.set_health_since_at_us(event.time_at_us());
+  if (!payload.has_origin()) return cluster;
+  *cluster.mutable_outside()->mutable_origin() = payload.origin();
+  cluster.mutable_outside()->set_version(payload.spec().version());
+  cluster.mutable_spec()->set_outside(true);
+  cluster.set_bootstrapped(true);
   return cluster;
 }
 

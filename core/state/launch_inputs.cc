@@ -8,6 +8,7 @@
 #include "core/state/fleet_state.h"
 #include "core/state/node_facts.h"
 #include "core/state/node_files.h"
+#include "core/state/outside.h"
 #include "core/state/security.h"
 
 namespace esaas::state {
@@ -79,7 +80,7 @@ model::LaunchInputs wanted_inputs(const Cluster& cluster, const Node& node) {
 }
 
 bool runs_as_wanted(const Cluster& cluster, const Node& node) {
-  if (!node.has_task() || !node.task().has_inputs()) return true;
+  if (!node.has_task() || !node.task().has_inputs() || is_outside(node)) return true;
   if (node.readdressed_seq() > node.task().launch_seq()) return false;
   const Wanted wanted = wanted_of(cluster, node);
   const model::LaunchInputs& inputs = node.task().inputs();
@@ -98,6 +99,7 @@ const std::string& running_version(const Cluster& cluster, const Node& node) {
 }
 
 bool has_unsafe_shutdown(const Cluster& cluster, const Node& node) {
+  if (is_outside(node)) return false;
   const model::NodeGroup* group = find_group(cluster.spec(), node.group());
   if (group == nullptr || !holds_data(*group) || !may_run(node) || node.task().inputs().ignores_sigterm()) return false;
   const std::string& version = running_version(cluster, node);
@@ -105,6 +107,7 @@ bool has_unsafe_shutdown(const Cluster& cluster, const Node& node) {
 }
 
 bool needs_full_restart(const Cluster& cluster, const Node& node) {
+  if (is_outside(node)) return false;
   const std::string& runs = running_version(cluster, node);
   const std::string& wanted = cluster.spec().version();
   return runs_secured(cluster, node) != cluster.spec().security() ||

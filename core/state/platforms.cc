@@ -5,12 +5,14 @@
 #include "core/state/kept.h"
 #include "core/state/network_trial.h"
 #include "core/state/node_facts.h"
+#include "core/state/outside.h"
 
 namespace esaas::state {
 
 std::set<std::string_view> platforms_of(const Cluster& cluster) {
   std::set<std::string_view> names{model::platform_of(cluster.spec())};
   const auto add = [&](const Node& node) {
+    if (is_outside(node)) return;
     if (has_place(node)) names.insert(model::platform_of(node.place()));
     if (may_run(node)) names.insert(model::platform_of_agent(node.task().agent_id()));
   };
@@ -29,7 +31,10 @@ bool is_unscheduled(const Node& node) {
 }
 
 bool is_elsewhere(const Cluster& cluster, const Node& node) {
-  return has_place(node) && model::platform_of(node.place()) != model::platform_of(cluster.spec());
+  if (!has_place(node)) return false;
+  const model::NodeGroup* group = cluster.spec().outside() ? find_group(cluster.spec(), node.group()) : nullptr;
+  if (group != nullptr && !is_companion(*group)) return !is_outside(node);
+  return model::platform_of(node.place()) != model::platform_of(cluster.spec());
 }
 
 bool is_former_proxy(const Cluster& cluster, const Node& node) {
@@ -43,7 +48,12 @@ bool is_former_proxy(const Cluster& cluster, const Node& node) {
 }
 
 void apply(Cluster& cluster, const event::ClusterPlatformChanged& payload, const event::Event& event) {
-  model::set_platform(*cluster.mutable_spec(), payload.after());
+  cluster.mutable_spec()->clear_outside();
+  if (payload.after() == model::kOutside) {
+    cluster.mutable_spec()->set_outside(true);
+  } else {
+    model::set_platform(*cluster.mutable_spec(), payload.after());
+  }
   cluster.clear_keeps_former_proxies();
   if (payload.keeps_former_proxies()) cluster.set_keeps_former_proxies(true);
   cluster.set_revision(event.seq());

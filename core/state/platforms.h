@@ -17,7 +17,7 @@ class VolumeStatusChanged;
 
 namespace esaas::state {
 
-/// Those on which it shall run or still has something. Borrowed of the cluster.
+/// Those on which it shall run or still has something, without its nodes outside. Borrowed of the cluster.
 std::set<std::string_view> platforms_of(const Cluster& cluster);
 
 /// It has a place that its platform's scheduler has not confirmed: no machine and no address to count on.

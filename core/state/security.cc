@@ -6,6 +6,7 @@
 #include "core/events/event.pb.h"
 #include "core/state/fleet_state.h"
 #include "core/state/launch_inputs.h"
+#include "core/state/outside.h"
 
 namespace esaas::state {
 namespace {
@@ -54,12 +55,12 @@ bool runs_secured(const Cluster& cluster, const Node& node) {
 }
 
 bool has_used_keys(const Cluster& cluster) {
+  if (cluster.spec().security() && (cluster.spec().outside() || has_outside_nodes(cluster))) return true;
   return std::ranges::any_of(cluster.nodes(), [&](const Node& node) {
     if (!node.ever_joined() || node.task().state() == model::TASK_STATE_INTENDED) return false;
-    if (node.task().has_inputs()) return node.task().inputs().has_renew_at_us();
-    // It was adopted, and has run with the keys of an earlier log.
+    // Also one that was adopted, and has run with the keys of an earlier log.
     const model::NodeGroup* group = find_group(cluster.spec(), node.group());
-    return cluster.spec().security() && group != nullptr && !is_companion(*group);
+    return runs_secured(cluster, node) && group != nullptr && !is_companion(*group);
   });
 }
 

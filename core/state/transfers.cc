@@ -12,7 +12,6 @@ namespace esaas::state {
 namespace {
 
 /// indices.recovery.max_bytes_per_sec
-constexpr std::uint64_t kDefaultBytesPerSecond = std::uint64_t{40} << 20;
 
 Duration time_at_rate(std::uint64_t bytes, std::uint64_t bytes_per_s) {
   constexpr std::uint64_t kYearSeconds = std::uint64_t{365} * 86'400;

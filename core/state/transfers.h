@@ -15,6 +15,9 @@ class TransfersMeasured;
 
 namespace esaas::state {
 
+/// The default limit of the engines for recoveries.
+inline constexpr std::uint64_t kDefaultBytesPerSecond = std::uint64_t{40} << 20;
+
 std::string progress_sentence(const model::Transfers& transfers);
 /// A line for each transfer, with bytes done, rate and time left; none while the cluster does not answer or run. With
 /// `operation`, only of the transfers that it can wait for.

@@ -17,6 +17,7 @@
 #include "core/state/state.pb.h"
 #include "reconcilers/companions/haproxy/runtime.h"
 #include "reconcilers/engines/rest/request_answer.h"
+#include "reconcilers/fleet/preview/adoption.h"
 #include "reconcilers/loop/fair_shares.h"
 #include "reconcilers/loop/survey.h"
 #include "reconcilers/nodes/volumes/ledger.h"
@@ -208,6 +209,13 @@ class Front {
   /// What the proxies that lead to the cluster have sampled. kConflict: there are none.
   // NOLINTNEXTLINE(performance-unnecessary-value-param): who overrides it keeps them
   virtual void read_searches(std::string /*cluster*/, std::function<void(Result<haproxy::Searches>)> answer) {
+    answer(fail(ErrorCode::kUnavailable, "this controller cannot reach the cluster"));
+  }
+
+  /// Reads the cluster at a URL that the configuration lets the tenant take over, and changes nothing.
+  // NOLINTNEXTLINE(performance-unnecessary-value-param): who overrides it keeps them
+  virtual void propose_adoption(std::string /*url*/, std::string /*tenant*/,
+                                std::function<void(Result<reconcile::AdoptionProposal>)> answer) {
     answer(fail(ErrorCode::kUnavailable, "this controller cannot reach the cluster"));
   }
 

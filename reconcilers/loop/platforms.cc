@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "core/events/event.pb.h"
+#include "core/state/outside.h"
 #include "core/state/platforms.h"
 #include "reconcilers/loop/intent_parts.h"
 
@@ -103,7 +104,7 @@ std::optional<Time> Platforms::next() const {
 
 Platform* Platforms::sole_platform_of(const state::Cluster& cluster) const {
   const auto names = state::platforms_of(cluster);
-  return names.size() == 1 ? find(*names.begin()) : nullptr;
+  return names.size() == 1 && !state::has_outside_nodes(cluster) ? find(*names.begin()) : nullptr;
 }
 
 Capacity Platforms::capacity_for(const state::Cluster& cluster) const {

@@ -27,6 +27,7 @@ struct ClusterAddress {
   std::vector<std::pair<std::string, std::uint32_t>> nodes;
   std::string keys = {};                ///< state::keys_of; empty: its nodes speak plain HTTP
   std::vector<std::string> names = {};  ///< as in es::Target
+  model::Origin origin = {};            ///< of a cluster that was adopted
 };
 
 /// Where a companion answers the controller: a proxy's control port, the HTTP port of any other.

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "core/events/event.pb.h"
+#include "core/state/outside.h"
 #include "reconcilers/nodes/rules/node_rules.h"
 #include "reconcilers/nodes/rules/operation_rules.h"
 #include "reconcilers/plan/facts/master_count.h"
@@ -43,6 +44,7 @@ bool lists_one_that_left(const View& view) {
   const auto& nodes = view.cluster().nodes();
   return std::ranges::any_of(view.cluster().exclusions_intended(), [&](const std::string& name) {
     const auto node = std::ranges::find(nodes, name, &Node::name);
+    if (state::find_former_node(view.cluster(), name) != nullptr) return false;
     const bool has_left = node == nodes.end() || (node->removing() && !may_run(*node));
     return has_left && std::ranges::find(view.fresh()->nodes, name) != view.fresh()->nodes.end();
   });
@@ -73,6 +75,7 @@ std::vector<std::string> nodes_to_exclude(const View& view, Draft& draft) {
       names.push_back(node.name());
     }
   }
+  std::ranges::move(state::shut_out_nodes(view.cluster()), std::back_inserter(names));
   std::ranges::sort(names);
   return names;
 }

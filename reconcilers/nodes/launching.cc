@@ -7,6 +7,7 @@
 #include "core/state/following.h"
 #include "core/state/isolation.h"
 #include "core/state/launch_inputs.h"
+#include "core/state/outside.h"
 #include "core/state/policies.h"
 #include "reconcilers/before7/minimum_master_nodes.h"
 #include "reconcilers/before7/write_stop.h"
@@ -58,7 +59,7 @@ bool may_lack_votes(const View& view, const Node& node, const std::string& versi
 es::LaunchInput launch_input(const View& view, const Node& node, const model::LaunchInputs& inputs,
                              std::span<const PlannedPlace> planned) {
   es::LaunchInput input;
-  input.cluster = view.cluster().name();
+  input.cluster = state::engine_name(view.cluster());
   input.tenant = state::unshared_tenant_name(view.cluster());
   input.node = node.name();
   input.version = inputs.version();

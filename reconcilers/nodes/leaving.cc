@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/base/contains.h"
+#include "core/state/outside.h"
 #include "reconcilers/before7/recovery_guard.h"
 #include "reconcilers/nodes/outsiders.h"
 #include "reconcilers/nodes/proxies/old_address.h"
@@ -67,6 +68,7 @@ void stop(const View& view, Draft& draft, const Node& node) {
 }
 
 void wait_for_it_to_join(const View& view, Draft& draft, const Node& node) {
+  if (state::is_outside(node)) return;  // outside/old_nodes.h says what its owner can do
   std::string why = "The node is running but is not a cluster member, so its shards cannot be moved.";
   if (node.task().has_left_at_us()) why += " " + how_to_restart(view, node.name());
   draft.hold(rule::kLeavingNodeMustJoinToBeDrained, node.name(), {std::move(why), {}});

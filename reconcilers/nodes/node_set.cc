@@ -8,6 +8,7 @@
 #include "core/model/ids.h"
 #include "core/state/companions.h"
 #include "core/state/fleet_state.h"
+#include "core/state/outside.h"
 #include "core/state/proxies.h"
 #include "core/state/removals.h"
 #include "reconcilers/nodes/growth.h"
@@ -277,6 +278,14 @@ bool release_former_proxy(const View& view, Draft& draft) {
   return false;
 }
 
+/// In a take-over the votes move last, so that the way back is short for as long as shards move.
+bool keeps_its_vote_for_now(const View& view, const Node& node) {
+  return state::is_outside(node) && view.is_master_eligible(node) &&
+         std::ranges::any_of(view.cluster().nodes(), [&](const Node& other) {
+           return state::is_outside(other) && !view.is_master_eligible(other);
+         });
+}
+
 /// At the most one node of the cluster grows or is being replaced: until the last one has, no further one begins.
 void begin_resize(const View& view, Draft& draft) {
   const state::Cluster& cluster = view.cluster();
@@ -289,7 +298,7 @@ void begin_resize(const View& view, Draft& draft) {
     for (int index = 0; index < cluster.spec().node_groups_size(); ++index) {
       const model::NodeGroup& group = cluster.spec().node_groups(index);
       if (group.name() != node.group() || node.removing() || awaits_replacement(cluster, group)) continue;
-      if (is_paired_proxy(view, node)) continue;
+      if (is_paired_proxy(view, node) || keeps_its_vote_for_now(view, node)) continue;
       const state::Evacuation* evacuation = reason_to_move(view, draft, node);
       if (evacuation != nullptr && begin_move(view, draft, node, index, *evacuation)) return;
       if (evacuation != nullptr || !state::needs_replacement(cluster, group, node)) continue;
@@ -338,7 +347,7 @@ void reconcile_node_set(const View& view, Draft& draft) {
     const model::NodeGroup& group = cluster.spec().node_groups(index);
     const auto present = static_cast<std::uint32_t>(
         std::ranges::count_if(cluster.nodes(), [&](const Node& node) { return counts(cluster, group, node); }));
-    if (present == group.count()) continue;
+    if (present == group.count() || (cluster.spec().outside() && !state::is_companion(group))) continue;
     if (view.is_paused()) {
       hold_paused(view, draft);
     } else if (present < group.count()) {

@@ -6,6 +6,7 @@
 #include "core/model/task_state.h"
 #include "core/state/following.h"
 #include "core/state/kept.h"
+#include "core/state/outside.h"
 #include "reconcilers/before7/cold_start.h"
 #include "reconcilers/nodes/leaving.h"
 #include "reconcilers/nodes/outsiders.h"
@@ -243,6 +244,7 @@ void give_up_lost_place(const View& view, Draft& draft, const Node& node, std::s
 
 void reconcile_recovery(const View& view, Draft& draft) {
   for (const Node& node : view.cluster().nodes()) {
+    if (state::is_outside(node)) continue;
     if (node.declared_lost()) {
       give_up_lost_place(view, draft, node, "A person declared it lost.");
       continue;
@@ -265,7 +267,7 @@ void reconcile_recovery(const View& view, Draft& draft) {
     // Not while it is unreachable: the master would keep the kill until the agent is back.
     if (phase_of(node) == NodePhase::kStopping) repeat_kill(view, draft, node);
   }
-  hold_silent_cluster(view, draft);
+  if (!view.cluster().spec().outside()) hold_silent_cluster(view, draft);
 }
 
 }  // namespace esaas::reconcile

@@ -63,6 +63,7 @@ inline constexpr char kSetExclusions[] = "set_exclusions";
 inline constexpr char kSetMinimumMasterNodes[] = "set_minimum_master_nodes";
 inline constexpr char kSetServers[] = "set_servers";
 inline constexpr char kSetVotingExclusions[] = "set_voting_exclusions";
+inline constexpr char kNoteOutsideNodes[] = "note_outside_nodes";
 inline constexpr char kShieldNode[] = "shield_node";
 inline constexpr char kSpareIndices[] = "spare_indices";
 inline constexpr char kStopAllNodes[] = "stop_all_nodes";

@@ -52,6 +52,13 @@ struct NodeInfo {
   std::map<std::string, std::string, std::less<>> attributes;
   std::int64_t disk_total_mib = 0;
   std::int64_t disk_available_mib = 0;
+  bool is_master = false;  ///< eligible
+  bool holds_data = false;
+  std::string tier = {};     ///< "hot", "warm" or "cold" if its roles name one and not all data
+  std::string address = {};  ///< that it publishes for HTTP; empty: it has none
+  std::uint32_t http_port = 0;
+  std::string transport_address = {};
+  std::uint32_t transport_port = 0;
 };
 
 /// What one member keeps of open indices. Only when it was asked for (Questions).
@@ -150,8 +157,9 @@ struct Questions {
   std::vector<NodeAddress> logins = {};       ///< each of these is asked whether it has loaded its users
   bool recoveries = false;                    ///< their progress, and the sizes of shards
   bool snapshot_progress = false;
-  bool restores = false;               ///< which shards came from a snapshot
-  std::optional<ShardMove> move = {};  ///< whether the engine would allow it; only with `recoveries`
+  bool restores = false;                         ///< which shards came from a snapshot
+  std::optional<ShardMove> move = {};            ///< whether the engine would allow it; only with `recoveries`
+  std::vector<NodeAddress> former_masters = {};  ///< each is asked whether it runs: it need not be a member
 
   friend bool operator==(const Questions&, const Questions&) = default;
 };
@@ -205,6 +213,7 @@ struct Observation {
   std::map<std::string, std::string, std::less<>> definitions = {};
   /// The members among Questions::logins that did not say yes.
   std::vector<std::string> without_logins = {};
+  std::vector<std::string> answering_masters = {};        ///< among Questions::former_masters
   std::vector<std::string> unreadable_repositories = {};  ///< the engine answered their listing with an error
   std::vector<Recovery> recoveries = {};
   std::map<ShardName, std::uint64_t> shard_bytes = {};

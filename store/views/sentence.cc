@@ -13,6 +13,7 @@
 #include "store/views/because.h"
 #include "store/views/campaign_sentences.h"
 #include "store/views/monitoring_sentences.h"
+#include "store/views/old_node_sentence.h"
 #include "store/views/operation_view.h"
 
 namespace esaas::store {
@@ -197,6 +198,10 @@ std::string say(const event::ClusterPlatformChanged& e) {
   if (e.before() == e.after()) return "The proxies on other platforms are released.";
   return "The cluster moves from platform " + e.before() + " to " + e.after() + ".";
 }
+std::string say(const event::OutsideNodeFound& e) {
+  return "Node " + e.node() + " runs outside, on " + e.place().hostname() + ".";
+}
+std::string say(const event::OutsideNodeChanged& e) { return old_node_sentence(e); }
 std::string say(const event::PlaceScheduled& e) { return "Node " + e.node() + " was placed on " + e.hostname() + "."; }
 std::string say(const event::PlaceAddressed& e) {
   return "The address of node " + e.node() + " is " + e.address() + ".";
@@ -264,6 +269,7 @@ std::string say(const event::TaskStatusChanged& e) {
          std::string(model::name_of(e.state())) + because(e.message());
 }
 std::string say(const event::TaskKillIntended& e) {
+  if (model::platform_of_agent(e.task_id()) == model::kOutside) return "Old node " + e.node() + " is no longer needed.";
   return "Task " + e.task_id() + " of node " + e.node() + " is to be stopped" + because(e.why());
 }
 std::string say(const event::NodeJoined& e) { return "Node " + e.node() + " joined the cluster."; }

@@ -166,6 +166,10 @@ Entry in_usual_words(const Event& event) {
   switch (event.payload_case()) {
     case Event::kNodeJoined: return entry("restart", kInfo, event.node_joined().node());
     case Event::kPlaceScheduled: return entry("move", kInfo, event.place_scheduled().node());
+    case Event::kOutsideNodeFound: return entry("move", kInfo, event.outside_node_found().node());
+    case Event::kOutsideNodeChanged:
+      return entry("move", event.outside_node_changed().status() == model::OLD_NODE_STATUS_RETURNED ? kWarning : kInfo,
+                   event.outside_node_changed().node());
     case Event::kVolumeStatusChanged:
       if (event.volume_status_changed().status() == "bound") return std::nullopt;
       return entry("move", kWarning, event.volume_status_changed().node());

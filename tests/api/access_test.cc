@@ -284,6 +284,10 @@ TEST(Access, AnotherTenantsThingsAreInNoList) {
     if (route.path == "/v1/diff") continue;  // has to be told from when on: past_routes_test
     if (route.path == "/v1/catalogue" || route.path == "/v1/companion-kinds") continue;  // of the configuration
     if (route.path == "/v1/checks") continue;                                            // of the program
+    if (route.path == "/v1/adoption") {                                                  // is no list, and needs a URL
+      EXPECT_EQ(client->request("GET", "/v1/adoption?from=http://old:9200&tenant=shop").status, 404U);
+      continue;
+    }
     for (const auto* query : {"", "?tenant=shop"}) {
       const std::set<std::string_view> unfiltered{"/v1/tenants", "/v1/tokens",         "/v1/price-lists", "/v1/seller",
                                                   "/v1/session", "/v1/people",         "/v1/me/tokens",   "/v1/search",

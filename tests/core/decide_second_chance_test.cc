@@ -159,6 +159,25 @@ TEST_F(DecideSecondChanceTest, ARestoreDoesNotQueueBehindWhatWaitsForItsData) {
   EXPECT_THAT(events[0].operation_finished().detail(), HasSubstr("may need the volume"));
 }
 
+TEST(NodeThatSwaps, TheOnlyMasterKeepsItsVolumeBesideThatOfAFormerPeer) {
+  state::Cluster cluster;
+  model::NodeGroup& group = *cluster.mutable_spec()->add_node_groups();
+  group.set_name("data");
+  group.add_roles(model::NODE_ROLE_MASTER);
+  state::Node& node = *cluster.add_nodes();
+  node.set_name("data-0");
+  node.set_group("data");
+  node.mutable_place()->set_volume_id("search.data-0.volume-50");
+  const auto swaps_for = [&](const char* volume) {
+    model::Kept kept;
+    kept.set_name(volume);
+    return command::node_that_swaps(cluster, kept) != nullptr;
+  };
+  EXPECT_FALSE(swaps_for("search.data-2.volume-90"));
+  EXPECT_TRUE(swaps_for("search.data-0.volume-9"));
+  EXPECT_TRUE(swaps_for("search.data-0.volume-90")) << "it has left that one for its first";
+}
+
 TEST_F(DecideSecondChanceTest, OnlyWhatIsKeptIsRestoredOrPurged) {
   EXPECT_EQ(story_.refusal(restore(kKeptVolume)).code, ErrorCode::kNotFound);
   EXPECT_EQ(story_.refusal(purge("search")).code, ErrorCode::kNotFound);

@@ -9,7 +9,8 @@ story(kubernetes_services kubernetes kubernetes services)
 story(kubernetes_patch_day kubernetes kubernetes_patch_day 2.3.3 7.17.28)
 story(kubernetes_recovery_2 kubernetes kubernetes_recovery 2.3.3)
 story(kubernetes_recovery_7 kubernetes kubernetes_recovery 7.17.28)
-set_tests_properties(kubernetes_recovery_2_test kubernetes_recovery_7_test kubernetes_move_failover_test kubernetes_services_test kubernetes_patch_day_test
+story(kubernetes_recovery_8 kubernetes kubernetes_recovery 8.19.0)
+set_tests_properties(kubernetes_recovery_8_test kubernetes_recovery_2_test kubernetes_recovery_7_test kubernetes_move_failover_test kubernetes_services_test kubernetes_patch_day_test
   PROPERTIES TIMEOUT 1500 RESOURCE_LOCK kubernetes)
 story(kubernetes_client gate kubernetes_client)
 

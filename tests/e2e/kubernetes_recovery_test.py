@@ -1,5 +1,5 @@
 """kubernetes_recovery_test.py ESAAS VERSION: a cluster outlives the loss of the controller's log, with its Pods and without them, and is
-recovered from what a backup tool restores."""
+recovered from what a backup tool restores. With 8.x: a secured one, whose keys are lost too."""
 
 import json
 import shutil
@@ -48,7 +48,7 @@ class Recovery(KubernetesStory):
         said = " ".join(self.esaas.run("cluster", "create", self.name, "--tenant", "shop", "--dry-run").stdout.split())
         assert "esaas installation take-over" in said, said
         self.installations.append(former)
-        assert "data-3" in self.esaas.run("installation", "take-over", self.installations[0]).stdout
+        assert "data-2" in self.esaas.run("installation", "take-over", self.installations[0]).stdout
         for name in self.installations:
             self.esaas.run("installation", "take-over", name, "--yes")
 
@@ -94,11 +94,13 @@ class Recovery(KubernetesStory):
         self.check_documents("restored")
 
     def adopt_secured_pods(self):
-        if VERSION.startswith("2."):
-            return
-        self.do("security", "on", "--confirm", self.name)
+        self.esaas.run("tenant", "create", "shop")
+        self.create_of(VERSION, 3, mem_mib=1280)
+        self.do("proxy set", "--count", "1")
+        self.learn_addresses()
+        ask(self.known[0], "/books/_doc/1?refresh=true", {"title": "kept"}, "PUT", timeout=60)
         self.lose_log()
-        said = self.esaas.run("cluster", "create", self.name, "--tenant", "shop", "--version", VERSION, "--nodes", "3", *SMALL, "--mem-mib", "768",
+        said = self.esaas.run("cluster", "create", self.name, "--tenant", "shop", "--version", VERSION, "--nodes", "3", *SMALL, "--mem-mib", "1280",
                               "--disk-mib", "1024", "--wait", check=False)
         assert said.returncode != 0 and f"restart {self.name} --full" in " ".join((said.stdout + said.stderr).split()), said
         self.esaas.wait("the proxy is named", lambda: any("blocks the drain" in one["why"] for one in self.esaas.cluster(self.name)["holds"]))
@@ -109,7 +111,9 @@ class Recovery(KubernetesStory):
 
     def run(self):
         self.installations = []
-        for step in (self.create, self.adopt_running_pods, self.adopt_volumes, self.restore_a_backup, self.adopt_secured_pods):
+        if VERSION.startswith("8."):
+            return self.adopt_secured_pods()
+        for step in (self.create, self.adopt_running_pods, self.adopt_volumes, self.restore_a_backup):
             step()
 
 

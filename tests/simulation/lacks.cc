@@ -9,9 +9,14 @@
 #include "core/state/following.h"
 #include "core/state/launch_inputs.h"
 #include "core/state/node_facts.h"
+#include "core/state/outside.h"
 #include "core/state/platforms.h"
 
 namespace esaas::simulation {
+
+const std::string& volume_of(const state::Node& node) {
+  return state::is_outside(node) ? node.name() : node.place().volume_id();
+}
 
 std::string lack_of(const state::Cluster& cluster) {
   if (!cluster.active_operation().empty()) return "operation " + cluster.active_operation() + " is not finished";
@@ -46,6 +51,7 @@ std::string lack_of(const state::Cluster& cluster) {
     const model::NodeGroup* group = state::find_group(cluster.spec(), node.group());
     if (state::is_former_proxy(cluster, node)) continue;
     if (state::is_elsewhere(cluster, node)) return node.name() + " is on another platform than it should";
+    if (state::is_outside(node)) continue;
     if (node.place().has_outdated()) return node.name() + " does not fit its group's placement";
     if (node.has_growth()) return node.name() + " is between two sizes";
     if (node.has_restart()) return node.name() + " is being restarted";

@@ -14,4 +14,9 @@ bool runs_at_rest(const state::Cluster& cluster);
 /// It is a companion from the catalogue, and neither a member nor a proxy.
 bool has_kind(const state::Cluster& cluster, const state::Node& node);
 
+/// Of the one cluster that may be taken over.
+inline constexpr char kOutsideUrl[] = "http://192.0.2.1:9200";
+/// In the model of the engine. That of a node outside has the node's name.
+const std::string& volume_of(const state::Node& node);
+
 }  // namespace esaas::simulation

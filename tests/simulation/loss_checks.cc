@@ -22,7 +22,7 @@ bool owes_its_writes(const state::Cluster& cluster) {
 std::set<std::string> volumes_where(const state::Cluster& cluster, bool (*is_meant)(const state::Node&)) {
   std::set<std::string> volumes;
   for (const state::Node& node : cluster.nodes()) {
-    if (is_meant(node)) volumes.insert({node.place().volume_id(), node.kept_volume()});
+    if (is_meant(node)) volumes.insert({volume_of(node), node.kept_volume()});
   }
   return volumes;
 }
@@ -80,15 +80,15 @@ void LossChecks::accept_loss(const state::Cluster& cluster, const std::string& v
   }
   // With the last master's volume goes the list of indices.
   const auto has_the_list = [&](const state::Node& node) {
-    return is_expected(node) && node.ever_joined() && node.place().volume_id() != volume &&
-           node.kept_volume() != volume && state::is_master_eligible(*state::find_group(cluster.spec(), node.group()));
+    return is_expected(node) && node.ever_joined() && volume_of(node) != volume && node.kept_volume() != volume &&
+           state::is_master_eligible(*state::find_group(cluster.spec(), node.group()));
   };
   if (std::ranges::any_of(cluster.nodes(), has_the_list)) return;
   for (const auto& [key, shard] : writes.shards()) writes.give_up(key);
   // From 5 on it also had the only record of which copies are stale.
   if (can::kPromoteStaleCopies.contains(cluster.spec().version())) return;
   for (const state::Node& node : cluster.nodes()) {
-    const auto other = elasticsearch_.directories().find(node.place().volume_id());
+    const auto other = elasticsearch_.directories().find(volume_of(node));
     if (other == elasticsearch_.directories().end() || other->first == volume) continue;
     for (const auto& [key, copy] : other->second.copies) {
       if (writes.shards().contains(key)) writes.excuse(key, writes.missing_in(key, copy.documents));

@@ -327,6 +327,14 @@ std::optional<reconcile::Observation> ModelElasticsearch::observe(const std::str
     if (!cluster->responsive(id)) continue;  // each node tells of itself
     reconcile::NodeInfo& info = observation.node_infos.emplace_back();
     info.name = member.name;
+    info.is_master = member.master_eligible;
+    info.holds_data = member.holds_data;
+    for (const auto& [task, other] : processes_) {
+      if (other.node_id != id) continue;
+      info.address = info.transport_address = other.launch.host;
+      info.http_port = other.launch.http_port;
+      info.transport_port = other.launch.transport_port;
+    }
     info.disk_total_mib = 65'536;
     info.disk_available_mib = 60'000;
     const model::Version& version = member.version;

@@ -12,6 +12,7 @@
 #include "core/state/following.h"
 #include "core/state/kept.h"
 #include "core/state/node_facts.h"
+#include "core/state/outside.h"
 #include "core/state/timers.h"
 #include "reconcilers/clusters/policies/policy_lifecycle.h"
 #include "reconcilers/mesos/protocol/resources.h"
@@ -108,6 +109,7 @@ loop::OptionsOnMesos controller_options() {
   options.settings.catalogue.artifacts["opensearch 2.19.4"] = artifact;
   options.settings.kibana.artifacts["7.17.28"] = {
       .version = "7.17.28", .uri = "file:///cache/kibana.tar.gz", .elasticsearch = "7.17.28"};
+  options.settings.remotes = {{.url = kOutsideUrl, .tenants = {"*"}, .take_over = true}};
   options.settings.keep_for = seconds{90};  // so that what is kept also expires
   options.settings.proxy_move_max = seconds{120};
   options.ledger_period = seconds{20};  // often enough to be in the way of everything
@@ -571,7 +573,7 @@ void Simulation::check_places() {
       // What was on an agent that is gone for good is given up when the cluster can afford it.
       const bool is_reserved = node.place_status() != state::PLACE_STATUS_NONE &&
                                node.place_status() != state::PLACE_STATUS_TRANSIENT && !state::lost_its_agent(node);
-      if (is_reserved) wanted.insert(node.place().volume_id());
+      if (is_reserved && !state::is_outside(node)) wanted.insert(node.place().volume_id());
     }
   }
   std::set<std::string> reserved;

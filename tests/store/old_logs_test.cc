@@ -154,6 +154,8 @@ TEST(OldLogs, KeepEveryKindOfEventOfTheFirstFormat) {
                                             "lifecycle_changed",
                                             "messages_lost",
                                             "orphan_released",
+                                            "outside_node_changed",
+                                            "outside_node_found",
                                             "index_drop_intended",
                                             "kept_began",
                                             "kept_ended",
@@ -285,6 +287,11 @@ TEST(OldLogs, KeepTheEventsOfLongWork) {
 }
 
 TEST(OldLogs, KeepReleasesOnKubernetes) { EXPECT_TRUE(kinds_below("format-1-drains/").contains("orphan_released")); }
+
+TEST(OldLogs, KeepTakeOvers) {
+  for (const char* kind : {"outside_node_changed", "outside_node_found"})
+    EXPECT_TRUE(kinds_below("format-1-take-over/").contains(kind)) << kind;
+}
 
 TEST(OldLogs, KeepTheTimers) { EXPECT_TRUE(kinds_below("format-1-timers/").contains("timers_changed")); }
 

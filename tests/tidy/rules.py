@@ -47,7 +47,7 @@ DECIDING = [
     *(f"reconcilers/{name}" for name in ("fleet/scaling", "engines/launch", "companions/", "plan/offers", "plan", "engines/rest", "engines/copy")),
     *(f"reconcilers/plan/{name}" for name in ("requests", "facts", "steps")),
     "reconcilers/before7/launch", "reconcilers/nodes/rules", "reconcilers/before7",
-    *(f"reconcilers/nodes/{name}" for name in ("stopping", "placement", "proxies", "restarts", "volumes")), "reconcilers/nodes",
+    *(f"reconcilers/nodes/{name}" for name in ("stopping", "placement", "proxies", "restarts", "volumes", "outside")), "reconcilers/nodes",
     *(f"reconcilers/clusters/{name}" for name in ("policies", "operations", "following")), "reconcilers",
     *(f"reconcilers/fleet/{name}" for name in ("advice", "preview", "campaigns")),
 ]

@@ -281,6 +281,7 @@ void add_cluster_commands(CLI::App& app, Session& session, Action& action) {
   add_policies_command(*cluster, session, action);
   add_delete(*cluster, session, action);
   add_rollout_commands(*cluster, session, action);
+  add_adopt_commands(*cluster, session, action);
   add_platform_move(*cluster, session, action);
   add_elasticsearch_commands(*cluster, session, action);
   add_contents_commands(*cluster, session, action);

@@ -71,6 +71,7 @@ void add_security_commands(CLI::App& cluster, Session& session, Action& action) 
   const PatchCommand set(user, session, action, "set", "Add a user, or change a role or password", set_user);
   set.item("user", "The user's name");
   set.text("--role", "role", "reader, writer or admin");
+  set.texts("--index", "indices", "Limit a reader or writer to this index or pattern; repeat it for each");
   set.text("--password-file", "file", "File with the password in its first line; - for standard input");
   set.flag("--publish,!--no-publish", "publish",
            "Put its password into the cluster's Secret on Kubernetes; a new user needs no file");

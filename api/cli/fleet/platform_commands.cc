@@ -42,7 +42,8 @@ void add_platform_move(CLI::App& cluster, const Session& session, Action& action
   auto* command = cluster.add_subcommand("move", "Move to another platform node by node, while the cluster serves");
   command->add_option("cluster", options->cluster, "The cluster's name")->required();
   auto* what = command->add_option_group("What to do")->require_option();
-  what->add_option("--platform,--to", options->platform, "Platform from `esaas installation show --platforms`");
+  what->add_option("--platform,--to", options->platform,
+                   "Platform from `esaas installation show --platforms`; outside gives an adopted cluster back");
   what->add_flag("--release-proxies", options->release_proxies,
                  "Stop the proxies on other platforms once the new ones serve");
   add_change_options(*command, options->change);
@@ -52,7 +53,7 @@ void add_platform_move(CLI::App& cluster, const Session& session, Action& action
     action = [options, &session] {
       const auto now = session.get(cluster_path(options->cluster));
       if (!now) return print_error(now.error());
-      const std::string from = text_at(*now, {"spec", "platform"});
+      const std::string from = is_true(*now, {"spec", "outside"}) ? "outside" : text_at(*now, {"spec", "platform"});
       if (!options->platform.empty())
         options->change.told = "platform " + (from.empty() ? "" : "from " + from + " ") + "to " + options->platform;
       return run_rehearsed_change(session, options->change, options->rehearse, "POST",

@@ -819,3 +819,54 @@
     parameters: [text, index_limit, cursor]
     responses:
       '200': {description: Indices with missing or moving copies come first, content: {application/json: {schema: {$ref: '#/components/schemas/shards'}}}}
+/v1/adoption:
+  get:
+    operationId: propose_adoption
+    summary: Read a cluster outside ESaaS, and propose its definition; creating a cluster with that origin and spec adopts it
+    x-roles: OA
+    x-no-at: the cluster is asked, and tells only what is
+    parameters: [remote_url, tenant]
+    responses:
+      '200':
+        description: The proposal. Nothing was changed
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/adoption'}
+            example:
+              origin: {url: 'http://10.0.0.5:9200', cluster_name: elasticsearch}
+              spec: {version: 7.17.28, node_groups: [{name: data, roles: [master, data], count: 1, resources: {cpus_milli: 2000, mem_mib: 4096, disk_mib: 1024}}]}
+              nodes: [{name: es1, address: '10.0.0.5:9200', is_master: true, holds_data: true}]
+              repositories: []
+              obstacles: []
+              owner_changes: [Remove cluster.initial_master_nodes from the old nodes.]
+              notes: []
+              bytes: 52428800
+              seconds: 121
+/v1/clusters/{cluster}/old-nodes:
+  parameters: [Cluster]
+  get:
+    operationId: list_old_nodes
+    summary: List the nodes of an adopted cluster that its owner runs, and whether each is safe to stop
+    x-roles: VOA
+    x-sync: true
+    parameters: [at]
+    responses:
+      '200':
+        description: Sorted by name
+        content:
+          application/json:
+            schema: {type: object, required: [items], properties: {items: {type: array, items: {$ref: '#/components/schemas/old_node'}}}}
+            example: {items: [{name: es1, group: data, address: '10.0.0.5:9200', status: safe_to_stop}]}
+/v1/clusters/{cluster}/old-nodes/{node}/disabled:
+  parameters:
+    - Cluster
+    - {name: node, in: path, required: true, schema: {type: string}}
+  post:
+    operationId: declare_old_node_disabled
+    summary: Say that a node outside has stopped and will not start again
+    x-roles: OA
+    parameters: [dry_run, rehearse, IdempotencyKey, Reason]
+    requestBody: {$ref: '#/components/requestBodies/reason'}
+    responses:
+      '200': {$ref: '#/components/responses/preview'}
+      '202': {$ref: '#/components/responses/logged'}

@@ -136,6 +136,7 @@ definition:
           role: {type: string, enum: [reader, writer, admin]}
           password: {type: string, writeOnly: true}
           publish: {type: boolean}
+          indices: {type: array, items: {type: string}, description: 'Names and patterns that a reader or writer is limited to; none: all'}
     windows: {$ref: '#/components/schemas/asked.Windows'}
     companions: {oneOf: [{type: object, additionalProperties: {$ref: '#/components/schemas/defined_companion'}}, {type: array, items: {$ref: '#/components/schemas/defined_companion'}}]}
     autoscaling: {type: object, additionalProperties: {$ref: '#/components/schemas/asked.Autoscaling'}}
@@ -157,6 +158,7 @@ create_cluster:
   properties:
     name: {type: string}
     tenant: {type: string}
+    origin: {$ref: '#/components/schemas/model.Origin'}
     spec: {$ref: '#/components/schemas/asked.ClusterSpec'}
     labels: {type: array, items: {$ref: '#/components/schemas/label_pair'}}
     reason: {type: string, maxLength: 500}
@@ -340,6 +342,7 @@ put_user:
   properties:
     role: {type: string, enum: [reader, writer, admin], description: Required for a new user}
     password: {type: string, minLength: 8, maxLength: 72, description: Printable ASCII; required for a new user that is not published}
+    indices: {type: array, items: {type: string}, description: 'Names and patterns that a reader or writer is limited to; none: all'}
     publish: {type: boolean, description: "Its password is put into the cluster's Secret on Kubernetes. A new user without one gets a random one"}
     reason: {type: string, maxLength: 500}
 limit_copy:
@@ -370,6 +373,7 @@ cluster_security:
         properties:
           name: {type: string}
           role: {type: string, enum: [reader, writer, admin]}
+          indices: {type: array, items: {type: string}, description: 'Names and patterns that a reader or writer is limited to; none: all'}
           publish: {type: boolean, description: "Its password is in the cluster's Secret on Kubernetes"}
 known_setting:
   type: object
@@ -474,3 +478,29 @@ connection:
     transport: {type: string, description: 'HOST:PORT for transport clients; it asks for no password'}
     ca_certificate: {type: string, description: "For `url`, in PEM; absent: there is no TLS, or the certificate is the company's"}
     snippets: {type: object, required: [curl, python, java], properties: {curl: {type: string}, python: {type: string}, java: {type: string}}}
+adoption:
+  type: object
+  required: [origin, spec, nodes, repositories, obstacles, owner_changes, notes, bytes, seconds]
+  properties:
+    origin: {$ref: '#/components/schemas/model.Origin'}
+    spec: {$ref: '#/components/schemas/asked.ClusterSpec'}
+    nodes:
+      type: array
+      items:
+        type: object
+        required: [name, address, is_master, holds_data]
+        properties: {name: {type: string}, address: {type: string}, is_master: {type: boolean}, holds_data: {type: boolean}}
+    repositories: {type: array, items: {type: string}}
+    obstacles: {type: array, items: {type: string}, description: 'Each would stop a move, or harm the cluster in one'}
+    owner_changes: {type: array, items: {type: string}, description: To make on the old nodes before a move}
+    notes: {type: array, items: {type: string}}
+    bytes: {type: integer, description: Of all shard copies}
+    seconds: {type: integer, description: 'That a move takes, without the waits for the owner'}
+old_node:
+  type: object
+  required: [name, group, address, status]
+  properties:
+    name: {type: string}
+    group: {type: string}
+    address: {type: string}
+    status: {type: string, enum: [in_use, leaving, safe_to_stop, stopped, gone, returned]}

@@ -24,6 +24,7 @@ Result<http::Response> get_security(Call& call) {
     json::object& item =
         users.emplace_back(json::object{{"name", user.name()}, {"role", esaas::to_json(user)["role"]}}).as_object();
     if (user.publish()) item["publish"] = true;
+    if (!user.indices().empty()) item["indices"] = json::array(user.indices().begin(), user.indices().end());
   }
   json::object object{{"enabled", cluster->spec().security()}, {"users", std::move(users)}};
   if (cluster->spec().security() && call.foundation.secrets != nullptr) {

@@ -33,7 +33,13 @@ Result<model::ClusterUser> read_user(json::object body, const state::Cluster& cl
     publish->get_bool() ? user.set_publish(true) : user.clear_publish();
     body.erase("publish");
   }
-  ESAAS_CHECK(refuse_rest(body, "password, role, publish"));
+  if (const json::value* indices = body.if_contains("indices")) {
+    model::ClusterUser given;
+    ESAAS_CHECK(from_json(json::object{{"indices", *indices}}, given));
+    *user.mutable_indices() = given.indices();
+    body.erase("indices");
+  }
+  ESAAS_CHECK(refuse_rest(body, "password, role, indices, publish"));
   if (user.publish() && password.empty()) {
     if (known == nullptr) password = auth::random_secret();
     if (known != nullptr && !known->publish())

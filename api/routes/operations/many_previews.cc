@@ -81,7 +81,7 @@ asio::awaitable<void> ManyPreviews::ask_in_turn(Call call, steady_clock::time_po
     reconcile::Questions questions = questions_for(row);
     unasked_.pop_front();
     std::string name = row.cluster->name();
-    auto seen = co_await look_at(call, std::move(name), std::move(questions));
+    auto seen = co_await look_at(call, std::move(name), std::move(questions), call.foundation.limits.answer_timeout);
     if (!seen) continue;
     Row asked{row.cluster, row.requests, std::make_shared<reconcile::Observation>(std::move(*seen)), row.agents};
     std::function<Result<Row>()> judge = [self = shared_from_this(), asked] { return self->judged(asked); };

@@ -9,9 +9,11 @@
 #include "core/state/following.h"
 #include "core/state/launch_inputs.h"
 #include "core/state/node_files.h"
+#include "core/state/outside.h"
 #include "core/state/proxies.h"
 #include "reconcilers/before7/recovery_guard.h"
 #include "reconcilers/before7/write_stop.h"
+#include "reconcilers/nodes/outside/way_back.h"
 #include "reconcilers/nodes/proxies/servers.h"
 #include "reconcilers/nodes/restarts/plugins.h"
 #include "reconcilers/nodes/rules/node_rules.h"
@@ -29,7 +31,7 @@ using state::Node;
 
 bool groups_are_complete(const state::Cluster& cluster) {
   return std::ranges::all_of(cluster.spec().node_groups(), [&](const model::NodeGroup& group) {
-    if (group.has_companion()) return true;
+    if (group.has_companion() || (cluster.spec().outside() && !state::is_companion(group))) return true;
     std::uint32_t members = 0;
     for (const Node& node : cluster.nodes()) {
       if (node.group() != group.name() || stands_aside(cluster, node)) continue;
@@ -43,10 +45,11 @@ bool groups_are_complete(const state::Cluster& cluster) {
 
 bool settings_are_in_force(const View& view) {
   const state::Cluster& cluster = view.cluster();
-  if (!cluster.exclusions_intended().empty() || !cluster.exclusions_applied().empty()) return false;
+  if (state::excludes_for_a_while(cluster)) return false;
   if (!cluster.allocation_intended().empty() || !cluster.allocation_applied().empty()) return false;
   if (!cluster.voting_exclusions_intended().empty() || !cluster.voting_exclusions_applied().empty()) return false;
   if (keeps_voting_configuration(view) || needs_no_stored_quorum(view)) return true;
+  if (state::is_watched(cluster)) return !owes_quorum(view);
   return cluster.minimum_master_nodes_intended() > 0 &&
          cluster.minimum_master_nodes_intended() == cluster.minimum_master_nodes_applied();
 }
@@ -184,10 +187,27 @@ std::optional<Outcome> outcome_of_move(const View& view) {
     if (!state::is_former_proxy(cluster, node) || node.removing()) return failure_of(view);
     has_former_proxies = true;
   }
+  if (cluster.spec().outside()) {
+    const bool is_back = state::is_watched(cluster) && view.fresh() != nullptr && settings_are_in_force(view);
+    return is_back && servers_are_followed(view) ? std::optional(succeeded("Every node of the engine runs outside."))
+                                                 : std::nullopt;
+  }
   if (!serves_as_wanted(view) || !view.is_known_and_not_red() || !servers_are_followed(view)) return failure_of(view);
   const std::string moved = "Every node runs on platform " + std::string(model::platform_of(cluster.spec())) + ".";
   if (!has_former_proxies) return succeeded(moved);
   return succeeded(moved + " The old proxies serve until: esaas cluster move " + cluster.name() + " --release-proxies");
+}
+
+/// These change only the definition of a cluster that is watched, which counts when it moves.
+std::optional<Outcome> outcome_while_watched(const View& view, model::ActiveKind kind) {
+  using enum model::ActiveKind;
+  if (kind == kCreate || kind == kUndelete) {
+    if (!state::has_outside_nodes(view.cluster()) || !companions_are_there(view, state::is_proxy)) return std::nullopt;
+    return succeeded("The cluster is watched. Nothing in it was changed.");
+  }
+  if (std::ranges::count(std::array{kScale, kResize, kConfigure, kInstallPlugin, kRemovePlugin, kKeystore}, kind) == 0)
+    return std::nullopt;
+  return succeeded("The definition is changed. It applies to the nodes that ESaaS starts.");
 }
 
 }  // namespace
@@ -209,6 +229,9 @@ std::optional<Outcome> outcome_of(const View& view, const state::Operation& oper
   if (!kind) return failure_of(view);
   if (const auto* group = state::companion_of(view.cluster(), operation.request())) {
     return outcome_for_companion(view, *group);
+  }
+  if (state::is_watched(view.cluster())) {
+    if (auto outcome = outcome_while_watched(view, *kind); outcome || *kind == Kind::kCreate) return outcome;
   }
   switch (*kind) {
     case Kind::kDelete: return outcome_of_deferred_deletion(view.cluster());

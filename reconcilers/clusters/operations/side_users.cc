@@ -31,6 +31,19 @@ bool waits_for_security(SideOperation& operation, const state::ElasticsearchRequ
   return true;
 }
 
+bool has_role(SideOperation& operation, const model::ClusterUser& user) {
+  const state::Cluster& cluster = operation.view().cluster();
+  auto request = es::role_request(user, cluster.spec().version(), cluster.has_outside());
+  if (!request) return true;
+  const RequestAnswered answer = operation.ask({.purpose = std::string(es::kPutUserRole),
+                                                .subject = user.name(),
+                                                .method = std::move(request->method),
+                                                .path = std::move(request->path),
+                                                .body = std::move(request->body)});
+  if (answer.progress == RequestProgress::kRefused) operation.fail(std::string(answer.why));
+  return answer.progress != RequestProgress::kWaits && answer.progress != RequestProgress::kRefused;
+}
+
 }  // namespace
 
 void reconcile_user(SideOperation& operation) {
@@ -47,7 +60,8 @@ void reconcile_user(SideOperation& operation) {
   const state::ElasticsearchRequest* sent = operation.find(purpose, subject);
   if (removes && !change.has_before() && sent == nullptr) return operation.fail("There is no user " + name + ".");
   if (waits_for_security(operation, sent)) return;
-  es::SettingRequest request = es::user_request(change, cluster.spec().version());
+  if (!removes && !has_role(operation, user)) return;
+  es::SettingRequest request = es::user_request(change, cluster.spec().version(), cluster.has_outside());
   const RequestAnswered answer = operation.ask({.purpose = std::string(purpose),
                                                 .subject = subject,
                                                 .method = std::move(request.method),

@@ -273,6 +273,7 @@ Result<model::LaunchSpec> LaunchDialect::render(const LaunchInput& input, const 
   NodeSettings own = settings(input, artifact);
   // It elects nobody, and so nobody is waited for.
   if (input.is_rehearsal) own.emplace_back("discovery.initial_state_timeout", "0s");
+  if (input.secure) keep_own_access(input, own);
   drop_overridden(own, input.settings);
   for (const model::Setting& setting : input.settings) {
     command += " " + std::string(option_prefix()) + shell_word(setting.key() + "=" + setting.value());

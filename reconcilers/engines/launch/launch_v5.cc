@@ -103,7 +103,7 @@ std::string LaunchDialectV6::arrange_volume(const LaunchInput& input) const {
   std::string text(kMoveNodesUp);
   constexpr std::string_view kFrom = "@FROM@";
   for (auto at = text.find(kFrom); at != std::string::npos; at = text.find(kFrom, at)) {
-    text.replace(at, kFrom.size(), input.cluster);  // a DNS label
+    text.replace(at, kFrom.size(), input.cluster);  // it has no character that the shell reads
   }
   return text;
 }

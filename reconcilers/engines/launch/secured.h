@@ -4,6 +4,8 @@
 #include <string>
 #include <string_view>
 
+#include "reconcilers/engines/launch/launch_dialect.h"
+
 namespace esaas::es {
 
 /// Environment variables that are added when a launch is sent to Mesos, so that the log holds no secret.
@@ -22,6 +24,9 @@ inline constexpr char kNodeName[] = "node";
 inline constexpr char kSecurityPlugin[] = "opensearch-security";
 /// The plugin answers 503 here until the node can check passwords.
 inline constexpr char kSecurityHealthPath[] = "/_plugins/_security/health";
+
+/// Keeps the controller and the nodes of ESaaS known beside the owner's realms and distinguished names.
+void keep_own_access(const LaunchInput& input, NodeSettings& own);
 
 /// Shell commands, ending in " && ", that move the variables to node.key, node.crt and ca.crt in ./conf.
 std::string write_credentials();

@@ -35,6 +35,31 @@ Result<void> for_each_node(const json::object& answer, std::string_view cluster,
   return {};
 }
 
+/// "10.0.0.1:9200", or "name/10.0.0.1:9200".
+HostPort published_address(std::string_view text) {
+  return parse_host_port(text.substr(text.find('/') + 1)).value_or(HostPort());
+}
+
+/// 2.x has no list of roles, and an attribute for each that a node lacks. The empty list of OpenSearch 2 is filtered
+/// out, but its nodes have an attribute of their own.
+void read_roles(const json::object& object, NodeInfo& info) {
+  const json::array* roles = json_at(object, {"roles"}).if_array();
+  if (roles == nullptr && info.version.starts_with("2.") &&
+      !info.attributes.contains("shard_indexing_pressure_enabled")) {
+    const auto says = [&](std::string_view key, std::string_view value) {
+      const auto found = info.attributes.find(key);
+      return found != info.attributes.end() && found->second == value;
+    };
+    info.is_master = !says("master", "false") && !says("client", "true");
+    info.holds_data = !says("data", "false") && !says("client", "true");
+  }
+  if (roles == nullptr) return;
+  const auto has = [&](const char* role) { return std::ranges::count(*roles, json::value(role)) > 0; };
+  info.is_master = has("master") || has("cluster_manager");
+  if (!has("data")) info.tier = has("data_hot") ? "hot" : has("data_warm") ? "warm" : has("data_cold") ? "cold" : "";
+  info.holds_data = has("data") || has("data_content") || has("data_frozen") || !info.tier.empty();
+}
+
 Result<NodeInfo> parse_node_info(std::string_view name, const json::object& object) {
   NodeInfo info;
   info.name = name;
@@ -56,6 +81,13 @@ Result<NodeInfo> parse_node_info(std::string_view name, const json::object& obje
     }
   }
   std::ranges::sort(info.plugins);
+  read_roles(object, info);
+  HostPort http = published_address(string_at(object, {"http", "publish_address"}));
+  HostPort transport = published_address(string_at(object, {"transport_address"}));
+  info.address = std::move(http.host);
+  info.http_port = http.port;
+  info.transport_address = std::move(transport.host);
+  info.transport_port = transport.port;
   return info;
 }
 

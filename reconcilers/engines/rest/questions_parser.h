@@ -14,8 +14,9 @@ namespace esaas::es {
 
 /// Versions, plugins and attributes of all nodes.
 inline constexpr std::string_view kNodesPath =
-    "/_nodes/plugins?timeout=2s&filter_path="
-    "cluster_name,nodes.*.name,nodes.*.version,nodes.*.attributes,nodes.*.plugins.name";
+    "/_nodes/plugins,http?timeout=2s&filter_path="
+    "cluster_name,nodes.*.name,nodes.*.version,nodes.*.attributes,nodes.*.plugins.name,"
+    "nodes.*.roles,nodes.*.transport_address,nodes.*.http.publish_address";
 /// How full their disks are.
 inline constexpr std::string_view kDisksPath =
     "/_nodes/stats/fs?timeout=2s&filter_path="

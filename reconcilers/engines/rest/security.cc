@@ -1,6 +1,8 @@
 #include "reconcilers/engines/rest/security.h"
 
 #include <fmt/format.h>
+#include <boost/json/array.hpp>
+#include <boost/json/serialize.hpp>
 
 #include "core/events/event.pb.h"
 #include "core/model/capabilities.h"
@@ -12,6 +14,15 @@ namespace {
 std::string_view role_name(model::UserRole role) {
   if (role == model::USER_ROLE_ADMIN) return "esaas_admin";
   return role == model::USER_ROLE_WRITER ? "esaas_writer" : "esaas_reader";
+}
+
+bool needs_own_role(const model::ClusterUser& user, bool lacks_roles) {
+  return user.role() != model::USER_ROLE_ADMIN && (lacks_roles || !user.indices().empty());
+}
+
+std::string role_of(const model::ClusterUser& user, bool lacks_roles) {
+  if (needs_own_role(user, lacks_roles)) return "esaas-user-" + user.name();
+  return std::string(lacks_roles ? "all_access" : role_name(user.role()));
 }
 
 SettingRequest adding_request(model::UserRole role, std::string_view list, std::initializer_list<const char*> actions) {
@@ -32,7 +43,7 @@ SettingRequest with_hash(const event::ElasticsearchRequestIntended& request, con
           hash.empty() ? request.body() : replaced(request.body(), kHashPlaceholder, hash)};
 }
 
-SettingRequest user_request(const event::ClusterUserChanged& change, std::string_view version) {
+SettingRequest user_request(const event::ClusterUserChanged& change, std::string_view version, bool lacks_roles) {
   const bool is_plugin = can::kSecurityPlugin.contains(version);
   const std::string users = is_plugin ? "/_plugins/_security/api/internalusers/" : "/_security/user/";
   if (!change.has_after()) return {"DELETE", users + change.before().name(), {}};
@@ -42,7 +53,36 @@ SettingRequest user_request(const event::ClusterUserChanged& change, std::string
       keeps_password ? "" : fmt::format(R"("{}":"{}",)", is_plugin ? "hash" : "password_hash", kHashPlaceholder);
   return {"PUT", users + change.after().name(),
           fmt::format(R"({{{}"{}":["{}"]}})", hash, is_plugin ? "opendistro_security_roles" : "roles",
-                      role_name(change.after().role()))};
+                      role_of(change.after(), lacks_roles && is_plugin))};
+}
+
+/// Templates, pipelines and scripts apply to all indices, so a writer who is limited to some cannot change them.
+std::optional<SettingRequest> role_request(const model::ClusterUser& user, std::string_view version, bool lacks_roles) {
+  const bool is_plugin = can::kSecurityPlugin.contains(version);
+  if (!needs_own_role(user, lacks_roles && is_plugin)) return std::nullopt;
+  const bool writes = user.role() == model::USER_ROLE_WRITER;
+  const bool has_all = user.indices().empty();
+  const std::string names =
+      has_all ? R"(["*"])" : serialize(boost::json::array(user.indices().begin(), user.indices().end()));
+  if (!is_plugin) {
+    return SettingRequest{
+        "PUT", "/_security/role/" + role_of(user, false),
+        fmt::format(
+            R"({{"cluster":["cluster:monitor/main","cluster:monitor/health"],"indices":[{{"names":{},"privileges":[{}]}}]}})",
+            names, writes ? R"("all")" : R"("read","view_index_metadata","monitor")")};
+  }
+  return SettingRequest{
+      "PUT", "/_plugins/_security/api/roles/" + role_of(user, lacks_roles),
+      fmt::format(R"({{"cluster_permissions":["cluster_composite_ops_ro","indices:data/read/scroll*",{}{}{}],)"
+                  R"("index_permissions":[{{"index_patterns":{},"allowed_actions":[{}]}}]}})",
+                  has_all ? R"("cluster_monitor")" : R"("cluster:monitor/main","cluster:monitor/health")",
+                  writes ? R"(,"indices:data/write/bulk")" : "",
+                  writes && has_all
+                      ? R"(,"cluster_composite_ops","cluster_manage_index_templates","cluster_manage_pipelines")"
+                      : "",
+                  names,
+                  writes ? R"("indices_all")"
+                         : R"("read","indices_monitor","indices:admin/get","indices:admin/mappings/get")")};
 }
 
 std::vector<RoleAddition> role_additions() {

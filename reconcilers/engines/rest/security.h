@@ -1,6 +1,7 @@
 #pragma once
 // What launches and the controller agree on for a secured cluster, and the requests that manage its users. Pure.
 
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -25,7 +26,14 @@ std::string secret_subject(const model::ClusterUser& user);
 /// With an empty `hash` the request is as it was logged.
 SettingRequest with_hash(const event::ElasticsearchRequestIntended& request, const std::string& hash);
 
-SettingRequest user_request(const event::ClusterUserChanged& change, std::string_view version);
+/// `lacks_roles`: the cluster was adopted, so its security plugin has not loaded the roles of ESaaS.
+SettingRequest user_request(const event::ClusterUserChanged& change, std::string_view version,
+                            bool lacks_roles = false);
+
+inline constexpr std::string_view kPutUserRole = "put_user_role";
+/// For a user who needs a role of its own. It goes first.
+std::optional<SettingRequest> role_request(const model::ClusterUser& user, std::string_view version,
+                                           bool lacks_roles = false);
 
 /// Rights that a role of OpenSearch lacks if an older ESaaS began the cluster. The request adds them, and keeps what
 /// the owner has changed in the role. Sent twice, it lists them twice.

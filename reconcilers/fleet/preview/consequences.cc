@@ -368,7 +368,16 @@ Sentences of(const state::Cluster& cluster, const model::SuspendCluster&, const 
 }
 
 Sentences of(const state::Cluster& cluster, const model::MoveCluster& request) {
+  if (request.platform() == model::kOutside) {
+    return told("For each old node that you start, one node of ESaaS leaves when its shards have moved. Writes go on.",
+                "The proxies and other companions stay, and are still billed.");
+  }
   Sentences sentences;
+  if (cluster.spec().outside() && !request.platform().empty()) {
+    sentences = told("One node at a time, a new one joins, and the shards of an old one move. The votes move last.",
+                     "ESaaS stops no old node: `esaas cluster old-node wait` says when you can.");
+    if (request.platform() == model::platform_of(cluster.spec())) return sentences;
+  }
   if (!request.platform().empty() && request.platform() != model::platform_of(cluster.spec())) {
     add_sentence(sentences, "One node at a time, a new one joins on platform " + request.platform() +
                                 ", and the old one leaves when its shards have moved. Writes go on.");
@@ -505,6 +514,9 @@ Sentences of_active(model::ActiveKind kind, const JudgedChange& change) {
     case Kind::kRestoreVolume: return of(cluster, request.restore_kept());
     case Kind::kUndelete: return of(cluster, request.undelete());
     case Kind::kCreate:
+      if (request.create().has_origin())
+        return told("The cluster is only watched: no node starts, and nothing in it is changed.",
+                    "Its nodes are billed only once they have moved.");
       return told(nodes(course.added) + (course.added == 1 ? " is placed and started." : " are placed and started."));
     case Kind::kResume:
     case Kind::kLabel:

@@ -228,7 +228,7 @@ DataMoved of(const model::SetReplicas& request, const Observation& seen) {
 
 DataMoved of(const state::Cluster& cluster, const model::MoveCluster& request, const Observation& seen) {
   DataMoved moved;
-  if (request.platform().empty() || request.platform() == model::platform_of(cluster.spec())) return moved;
+  if (request.platform().empty() || request.platform() == model::engine_platform_of(cluster.spec())) return moved;
   moved.least = moved.most = kept_by_all(cluster, seen, moved.unknown).value_or(0);
   moved.estimated = true;
   if (moved.most > 0) moved.how = "Every shard is copied to the new nodes.";

@@ -55,6 +55,9 @@ Observation imagined_observation(const state::Cluster& cluster, Time now) {
   for (const Node& node : cluster.nodes()) {
     if (is_joined(node) && is_elasticsearch(cluster, node)) observation.nodes.push_back(node.name());
   }
+  for (const state::FormerNode& node : cluster.outside().former_nodes()) {
+    if (node.status() != model::OLD_NODE_STATUS_GONE) observation.nodes.push_back(node.name());
+  }
   std::ranges::sort(observation.nodes);
   if (!observation.nodes.empty()) observation.master = observation.nodes.front();
   observation.excluded_nodes.emplace(cluster.exclusions_applied().begin(), cluster.exclusions_applied().end());

@@ -13,6 +13,7 @@
 #include "core/state/following.h"
 #include "core/state/monitoring.h"
 #include "core/state/network_trial.h"
+#include "core/state/outside.h"
 #include "core/state/security.h"
 #include "core/state/transfers.h"
 #include "reconcilers/fleet/reports/conditions.h"
@@ -160,6 +161,7 @@ class ClusterCheck {
       Condition& condition = reporter_.add(kNodeDown, [&node] { return "Node " + node.name() + " is down."; });
       condition.since_us = task.has_left_at_us() ? task.left_at_us() : task.state_since_at_us();
       condition.node = node.name();
+      if (state::is_outside(node)) condition.remedy = {"Its owner has to start it."};
       if (!cluster_.active_operation().empty()) condition.severity = Severity::kInfo;  // a resume, say
     } else if (runs_ && task.state() == model::TASK_STATE_RUNNING && !task.kill_intended()) {
       const auto message = [&node] { return "Node " + node.name() + " is running but has not joined."; };

@@ -24,6 +24,8 @@ constexpr auto kConditionTypes = [] {
        {"Report this fault of the controller. After a hang, a platform administrator reinstates the cluster."}},
       {kKeysUnusable, "keys_unusable", kCritical, kStopsWork,
        {"Restore a backup with secrets, or make a new authority with a full restart."}, "certificates"},
+      {kOldMasterReturned, "old_master_returned", kCritical, kReports,
+       {"Stop it, and disable its service.", "esaas cluster old-node list {cluster}"}},
       {kRed, "red", kCritical, kReports,
        {"Bring back the nodes that are away. If none is, the advice names the cause.", "esaas advice show {cluster}"}},
       {kNodeFails, "node_fails", kWarning, kStopsWork,

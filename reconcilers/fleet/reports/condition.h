@@ -22,6 +22,7 @@ enum class ConditionType : std::uint8_t {
   kPlatformDisconnected,
   kSetAside,
   kKeysUnusable,
+  kOldMasterReturned,
   kRed,
   kNodeFails,
   kSilent,

@@ -255,7 +255,8 @@ std::string answer_of_cluster(const WhyInput& input, const Explanation& why) {
   const Condition* worst = why.conditions.empty() ? nullptr : &why.conditions.front();
   const bool is_changing = !input.cluster.active_operation().empty() && !why.doing.empty();
   if (worst != nullptr && worst->needs_attention() && (!is_changing || worst->severity == Severity::kCritical)) {
-    const bool is_of_a_policy = worst->source_as<state::Hold>() != nullptr;
+    const bool is_of_a_policy =
+        worst->source_as<state::Hold>() != nullptr && worst->type != ConditionType::kOldMasterReturned;
     return (is_of_a_policy ? "It is as requested, but a policy is violated: " : "") + worst->message();
   }
   if (!why.doing.empty()) return why.doing.front();

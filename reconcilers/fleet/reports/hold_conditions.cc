@@ -66,6 +66,8 @@ void add_obstacles(HoldClasses& classes) {
   add({kSideOperationWaitsForSecurity}, {"Turn security on, or cancel the operation."});
   add({kCopyIsStalled}, {"The copy is retried. Check that both clusters are healthy."});
   add({kWritesAreBlocked}, {"This is retried. If a disk is full, free some space."});
+  add({kWaitsForOldNode, kOldNodeMayStop, kUnknownMember},
+      {"The owner of the old nodes has to do what the message says.", "esaas cluster old-node list {cluster}"});
   add({kWaitsForPlatform}, kRemedyAtPlatform);
   add({kClusterIsNotRed}, traits_of(ConditionType::kRed).remedy);
   add({kSideOperationWaitsForHealth, kElasticsearchDoesNotAnswer}, traits_of(ConditionType::kSilent).remedy);
@@ -79,6 +81,7 @@ HoldClasses make_hold_classes() {
       {kPlanningFailed, {kSetAside}},
       {kPlanningHung, {kSetAside}},
       {kKeysAreMissing, {kKeysUnusable}},
+      {kOldNodeHasReturned, {kOldMasterReturned}},
       {kCertificatesHaveExpired,
        {kKeysUnusable, {"All nodes restart with new ones. Bring back any that is unreachable."}}},
       {reconcile::kPolicySnapshots, {kSnapshotFailed}},

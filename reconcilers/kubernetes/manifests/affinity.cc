@@ -8,6 +8,7 @@
 #include "core/base/text.h"
 #include "core/model/constraint_pattern.h"
 #include "core/model/constraint_rules.h"
+#include "core/model/ids.h"
 #include "core/state/fleet_state.h"
 #include "core/state/node_facts.h"
 #include "core/state/platforms.h"
@@ -211,7 +212,8 @@ json::object anti_affinity(const Owner& owner, const Node& node) {
                                 requirement(kNodeLabel, "NotIn", json::array{object_name(node.place().volume_id())})};
   const json::object selector{{"matchLabels", std::move(labels)}, {"matchExpressions", expressions}};
   const json::object term{{"topologyKey", kHostnameLabel}, {"labelSelector", selector}};
-  if (program != "companion") return {{"requiredDuringSchedulingIgnoredDuringExecution", json::array{term}}};
+  if (program != "companion" && !is_guest(owner.cluster, node))
+    return {{"requiredDuringSchedulingIgnoredDuringExecution", json::array{term}}};
   const json::object preference{{"weight", 100}, {"podAffinityTerm", term}};
   return {{"preferredDuringSchedulingIgnoredDuringExecution", json::array{preference}}};
 }
@@ -241,7 +243,15 @@ std::string_view program_of(const state::Cluster& cluster, const Node& node) {
   return state::is_proxy(*group) ? "proxy" : state::is_kibana(*group) ? "kibana" : "companion";
 }
 
+bool is_guest(const state::Cluster& cluster, const Node& node) {
+  if (!node.create_operation().empty() || program_of(cluster, node) != "engine") return false;
+  const auto volume = model::parse_id(node.place().volume_id());
+  return volume && volume->node != node.name();
+}
+
 bool keep_apart(const state::Cluster& cluster, const Node& one, const Node& other) {
+  if (is_guest(cluster, one) || (one.place().agent_id() == other.place().agent_id() && is_guest(cluster, other)))
+    return false;
   const std::string_view first = program_of(cluster, one);
   const std::string_view second = program_of(cluster, other);
   return &one != &other && !state::is_transient(one) && first != "companion" && second != "companion" &&

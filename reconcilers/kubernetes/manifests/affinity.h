@@ -33,4 +33,8 @@ Result<boost::json::object> affinity_of(const Owner& owner, const state::Node& n
 /// Only that machine.
 boost::json::object affinity_to(const std::string& machine);
 
+/// It runs on the restored volume of another node. That may lie on a machine which a further node has taken since, so
+/// it may share one.
+bool is_guest(const state::Cluster& cluster, const state::Node& node);
+
 }  // namespace esaas::kubernetes

@@ -86,7 +86,8 @@ json::object sleeper(const PodSubject& subject, const std::string& name, const m
 void label_as_node(const PodSubject& subject, json::object& manifest) {
   labels_in(manifest)[kNodeLabel] = object_name(subject.node.place().volume_id());
   labels_in(manifest)[kGroupLabel] = subject.node.group();
-  labels_in(manifest)[kProgramLabel] = program_of(subject.owner.cluster, subject.node);
+  labels_in(manifest)[kProgramLabel] =
+      is_guest(subject.owner.cluster, subject.node) ? "guest" : program_of(subject.owner.cluster, subject.node);
 }
 
 json::object claimed(const char* name, const std::string& claim) {

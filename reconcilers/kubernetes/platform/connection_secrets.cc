@@ -14,9 +14,9 @@ namespace {
 constexpr int kAlreadyExists = 409;
 constexpr Duration kRewrittenAfter = std::chrono::hours{1};
 
-/// Changes with the content, and has no secret.
+/// Changes with the content, and when the Service passes to another cluster. It has no secret.
 std::string basis_of(const state::Cluster& cluster) {
-  std::string basis = cluster.spec().security() ? state::keys_of(cluster) : "";
+  std::string basis = cluster.spec().security() ? state::keys_of(cluster) : cluster.name();
   for (const model::ClusterUser& user : cluster.users().items()) {
     if (user.publish()) basis += fmt::format(" {}@{}", user.secret_id(), user.secret_version());
   }

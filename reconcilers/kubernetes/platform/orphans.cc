@@ -55,7 +55,9 @@ class Orphan {
     if (is_probe) round_.writes.remove(round_.cluster, Kind::kService, site_.service->meta);
     if (is_rehearsal || is_probe) return remove_pods();
     if (kept_ == nullptr && !round_.context.journal.made(part_.place)) {
-      if (!site_.is_empty()) list(LedgerStatus::kWithoutOwner, "The log does not know it, so it is left alone.");
+      if (site_.is_empty()) return;
+      list(LedgerStatus::kWithoutOwner, "The log does not know it, so it is left alone.");
+      if (site_.pod != nullptr && !site_.pod->has_ended()) round_.lines.back().theirs.mem_mib = site_.pod->mem_mib;
       return;
     }
     remove_pods();

@@ -39,7 +39,8 @@ constexpr Duration kLedgerLag = std::chrono::seconds{10};
 bool is_news_to_plans(const std::vector<reconcile::LedgerLine>& before,
                       const std::vector<reconcile::LedgerLine>& after) {
   return !std::ranges::equal(before, after, [](const auto& one, const auto& other) {
-    return one.place == other.place && one.status == other.status && one.obstacle == other.obstacle;
+    return one.place == other.place && one.status == other.status && one.obstacle == other.obstacle &&
+           one.theirs.mem_mib == other.theirs.mem_mib;
   });
 }
 

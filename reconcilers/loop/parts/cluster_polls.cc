@@ -18,9 +18,11 @@
 #include "core/model/capabilities.h"
 #include "core/model/engine.h"
 #include "core/model/health.h"
+#include "core/model/remote_cluster.h"
 #include "core/state/contents.h"
 #include "core/state/following.h"
 #include "core/state/launch_inputs.h"
+#include "core/state/outside.h"
 #include "core/state/security.h"
 #include "reconcilers/before7/recovery_guard.h"
 #include "reconcilers/before7/translog_sync.h"
@@ -116,6 +118,14 @@ ClusterAddress address_of(const state::Cluster& cluster) {
       address.nodes.emplace_back(model::address_of(node.place()), node.place().http_port());
       if (needs_master) address.names.push_back(node.name());
     }
+  }
+  if (!cluster.has_outside()) return address;
+  address.origin = cluster.outside().origin();
+  // Its owner may replace every node that is known.
+  const auto url = model::parse_remote_url(address.origin.url());
+  if (url && cluster.spec().outside() && cluster.phase() == state::CLUSTER_PHASE_RUNNING && address.names.empty()) {
+    address.nodes.emplace_back(url->peer.host, url->peer.port);
+    if (cluster.spec().security()) address.keys = state::keys_of(cluster);
   }
   return address;
 }
@@ -324,7 +334,8 @@ void ClusterPolls::answered(const std::string& cluster_name, reconcile::Observat
                   now);
   cluster = journal_.state().find_cluster(cluster_name);
   if (cluster == nullptr) return;
-  const bool matters = shows_ours || !cluster->holds().empty() || reconcile::wants_observation(*cluster) ||
+  const bool matters = shows_ours || cluster->has_outside() || !cluster->holds().empty() ||
+                       reconcile::wants_observation(*cluster) ||
                        reconcile::has_policies(*cluster, journal_.state().find_tenant(cluster->tenant()));
   if (matters) schedule_.mark_dirty(cluster_name);
   plan(cluster_name, now);

@@ -174,7 +174,7 @@ std::vector<std::pair<std::string, std::string>> grant_changes(const View& view)
   if (cluster.is_searched()) want({state::kSearchUser, model::CompanionAccess::kSearch, "*"});
   if (state::has_node_files(cluster.spec())) want({state::kFilesUser, model::CompanionAccess::kFiles, "esaas-files*"});
   // Once it has a user, the plugin has loaded its roles.
-  if (is_plugin && !cluster.users().items().empty()) {
+  if (is_plugin && !cluster.users().items().empty() && !cluster.has_outside()) {
     for (const auto& [name, request] : es::role_additions()) {
       if (!is_granted(cluster, kRights + name)) changes.emplace_back(kRights + name, request.body);
     }

@@ -6,6 +6,7 @@
 #include "core/model/address.h"
 #include "core/state/fleet_state.h"
 #include "core/state/following.h"
+#include "core/state/outside.h"
 #include "reconcilers/nodes/proxies/bulks.h"
 #include "reconcilers/nodes/proxies/shielding.h"
 #include "reconcilers/nodes/stopping/stop.h"
@@ -141,6 +142,7 @@ std::vector<event::ProxyServer> servers_in_place_of_none(const View& view) {
     if (group == nullptr || !state::holds_data(*group) || !is_reserved(node) || servers.size() == kServersMax) continue;
     servers.push_back(server_of(node, "elasticsearch"));
     servers.back().set_node(server_name(view.cluster(), node.name()));
+    if (cluster.has_outside()) servers.back().set_cluster_name(state::engine_name(cluster));
     if (node.task().kill_intended() && may_run(node)) servers.back().set_drained(true);
   }
   return servers;
@@ -166,7 +168,10 @@ std::vector<event::ProxyServer> wanted_servers(const View& view) {
   if (kibana.size() > kKibanasMax) kibana.resize(kKibanasMax);
   servers.insert(servers.end(), kibana.begin(), kibana.end());
   std::ranges::sort(servers, {}, &event::ProxyServer::node);
-  for (event::ProxyServer& server : servers) server.set_node(server_name(view.cluster(), server.node()));
+  for (event::ProxyServer& server : servers) {
+    server.set_node(server_name(view.cluster(), server.node()));
+    if (cluster.has_outside()) server.set_cluster_name(state::engine_name(cluster));
+  }
   return servers;
 }
 

@@ -35,6 +35,7 @@ class NetworkTrial {
         target_(operation.request().move().platform()) {}
 
   void go_on() {
+    if (view_.cluster().spec().outside()) return call_old_master();
     const Rehearsal* listener = probe_on(target_);
     const Rehearsal* caller = probe_on(source_);
     if (caller != nullptr && caller->outcome() == event::REHEARSAL_OUTCOME_PASSED) {
@@ -106,6 +107,25 @@ class NetworkTrial {
       draft_.check_soon();
     }
     return std::nullopt;
+  }
+
+  /// No probe can run outside, so only one direction is tried.
+  void call_old_master() {
+    if (const Rehearsal* caller = probe_on(target_)) {
+      if (caller->outcome() == event::REHEARSAL_OUTCOME_UNSPECIFIED) return draft_.check_soon();
+      if (caller->outcome() != event::REHEARSAL_OUTCOME_PASSED) return fail_by(*caller);
+      return finish(
+          model::OPERATION_STATUS_SUCCEEDED,
+          fmt::format("A connection opens from {} to an old master. The other direction is not tested.", target_));
+    }
+    const auto& nodes = view_.cluster().nodes();
+    const auto master =
+        std::ranges::find_if(nodes, [&](const auto& one) { return view_.is_master_eligible(one) && is_joined(one); });
+    if (master == nodes.end()) return give_up("No node of the cluster has joined.");
+    auto node = place_probe(target_);
+    if (!node) return;
+    const HostPort address{master->place().address(), static_cast<std::uint16_t>(master->place().transport_port())};
+    start_temporary_node(view_, draft_, operation_, std::move(*node), {}, {}, es::calling_probe(target_, address));
   }
 
   void start_listener() {

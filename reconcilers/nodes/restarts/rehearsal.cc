@@ -321,7 +321,8 @@ void reconcile_rehearsal_alone(const View& view, Draft& draft, const state::Oper
     finished.set_detail(events.error().detail);
     return draft.act(action::kFinishOperation, std::move(event));
   }
-  if (!request.move().platform().empty() && request.move().platform() != model::platform_of(view.cluster().spec()))
+  if (!request.move().platform().empty() &&
+      request.move().platform() != model::engine_platform_of(view.cluster().spec()))
     return try_networks(view, draft, operation);
   for (event::Event one : *events) {
     one.set_cluster(view.cluster().name());

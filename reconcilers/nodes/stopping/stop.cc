@@ -1,5 +1,6 @@
 #include "reconcilers/nodes/stopping/stop.h"
 
+#include "core/state/outside.h"
 #include "reconcilers/before7/recovery_guard.h"
 #include "reconcilers/before7/write_stop.h"
 #include "reconcilers/plan/kill_intent.h"
@@ -38,6 +39,8 @@ void stop_nodes(const View& view, Draft& draft, const std::vector<const state::N
   std::vector<event::Event> kills;
   for (const state::Node* node : nodes) {
     if (draft.stops(node->name())) continue;  // for another reason
+    // No platform gets the intent of a node outside. It tells the owner that the node has left in good order.
+    if (state::is_outside(*node) && (stop.step != Before::kLeave || node->task().kill_intended())) continue;
     event::Event kill = kill_intent(*node, node->task().task_id(), stop.why);
     if (stop.hangs) kill.mutable_task_kill_intended()->set_hangs(true);
     node->task().kill_intended() ? draft.repeat(std::move(kill)) : kills.push_back(std::move(kill));

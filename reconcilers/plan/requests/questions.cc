@@ -11,6 +11,7 @@
 #include "core/state/launch_inputs.h"
 #include "core/state/node_facts.h"
 #include "core/state/node_files.h"
+#include "core/state/outside.h"
 #include "core/state/security.h"
 #include "reconcilers/engines/rest/content.h"
 #include "reconcilers/engines/rest/parcels.h"
@@ -29,7 +30,23 @@ constexpr Duration kLoginsWithin = std::chrono::minutes{5};
 /// Elasticsearch's word for the snapshots that are being taken. It knows them without reading the repository.
 constexpr std::string_view kRunning = "_current";
 
+/// A machine that is switched off delays each poll, so they are not asked while an operation works.
+std::vector<NodeAddress> former_masters(const state::Cluster& cluster,
+                                        std::span<const state::Operation* const> operations) {
+  std::vector<NodeAddress> masters;
+  if (cluster.spec().outside() || !std::ranges::all_of(operations, &state::Operation::paused)) return masters;
+  for (const state::FormerNode& former : cluster.outside().former_nodes()) {
+    const auto has_its_address = [&](const state::Node& node) {
+      return node.place().address() == former.address() && node.place().http_port() == former.http_port();
+    };
+    if (former.is_master() && std::ranges::none_of(cluster.nodes(), has_its_address))
+      masters.push_back({former.name(), former.address(), former.http_port()});
+  }
+  return masters;
+}
+
 bool asks_about_nodes(const state::Cluster& cluster, std::span<const state::Operation* const> operations) {
+  if (cluster.spec().outside() || state::has_outside_nodes(cluster)) return true;
   if (cluster.has_full_restart() || std::ranges::any_of(cluster.kept().items(), &model::Kept::has_volume)) return true;
   const auto is_changing = [&](const state::Node& node) {
     const model::NodeGroup* group = state::find_group(cluster.spec(), node.group());
@@ -129,6 +146,7 @@ Questions questions_for(const state::Cluster& cluster, std::span<const state::Op
       asks_about_nodes(cluster, operations) || (cluster.has_outage() && has_been_unassigned(cluster, now));
   questions.explain = has_been_unassigned(cluster, now);
   questions.files = questions.explain && cluster.has_outage();
+  questions.former_masters = former_masters(cluster, operations);
   questions.logins = nodes_loading_users(cluster, last_started_node(cluster, operations), now);
   if (!state::outcome_of_reload(cluster)) questions.definitions.push_back(es::parcels_path(cluster));
   for (const state::Operation* operation : operations) {

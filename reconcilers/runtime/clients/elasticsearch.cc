@@ -111,7 +111,7 @@ std::shared_ptr<ClusterMemory> Client::memory_of(const std::string& cluster) {
 
 void Client::observe(Target target, reconcile::Questions questions, Duration timeout,
                      std::function<void(reconcile::Observation)> callback, SlowQuestions slow) {
-  auto memory = memory_of(target.cluster);
+  auto memory = memory_of(target.id.empty() ? target.cluster : target.id);
   auto work = poll_cluster({context_, pool_, std::move(target), timeout}, std::move(memory), std::move(questions), slow,
                            clock_);
   asio::co_spawn(context_, hand_over(std::move(work), std::move(callback)), must_not_throw);
@@ -125,7 +125,7 @@ void Client::read(Target target, std::vector<std::string> paths, Duration timeou
 
 void Client::request(Target target, SettingRequest request, Duration timeout,
                      std::function<void(Result<RequestAnswer>)> callback) {
-  auto memory = memory_of(target.cluster);
+  auto memory = memory_of(target.id.empty() ? target.cluster : target.id);
   auto work = send_once({context_, pool_, std::move(target), timeout}, std::move(memory), std::move(request));
   asio::co_spawn(context_, hand_over(std::move(work), std::move(callback)), must_not_throw);
 }

@@ -52,6 +52,7 @@ struct Target {
   std::vector<std::string> names = {};
   std::uint64_t body_bytes_max = std::uint64_t{64} << 20;  ///< of each answer
   std::string prefix = {};                                 ///< before each path, for a cluster behind a reverse proxy
+  std::string id = {};                                     ///< tells clusters of one name apart; empty: the name does
 };
 
 /// Whether an observation waits for slow side questions, or leaves them to the cluster's next one.

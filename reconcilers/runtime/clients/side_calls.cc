@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "reconcilers/engines/launch/secured.h"
+#include "reconcilers/engines/rest/observation_parser.h"
 #include "reconcilers/engines/rest/questions_parser.h"
 #include "reconcilers/engines/rest/side_questions.h"
 
@@ -59,6 +60,8 @@ void SideCalls::ask(NodeCalls& calls, const reconcile::Questions& questions, con
     if (std::ranges::count(known.nodes, node.name) != 0)
       ask(calls, node.name, {node.host, node.port}, {"GET", std::string(kSecurityHealthPath), {}});
   }
+  for (const reconcile::NodeAddress& node : questions.former_masters)
+    ask(calls, node.name, {node.host, node.port}, {"GET", "/", {}});
 }
 
 std::vector<CallPtr> SideCalls::sent() const {
@@ -105,6 +108,11 @@ void SideCalls::finish(const std::string& cluster, const reconcile::Questions& q
       observation.without_logins.push_back(node.name);
   }
   observation.asked.logins = questions.logins;
+  for (const reconcile::NodeAddress& node : questions.former_masters) {
+    if (has_answer(ended[node.name]) && check_cluster_name((*answer_to(node.name))->body, cluster))
+      observation.answering_masters.push_back(node.name);
+  }
+  observation.asked.former_masters = questions.former_masters;
 }
 
 }  // namespace esaas::es

@@ -14,6 +14,7 @@
 #include "core/state/security.h"
 #include "reconcilers/engines/rest/security.h"
 #include "reconcilers/runtime/clients/haproxy_identity.h"
+#include "reconcilers/runtime/host/remote_access.h"
 #include "reconcilers/runtime/tls/bcrypt.h"
 #include "reconcilers/runtime/tls/seal.h"
 #include "store/secrets/cluster_secret.h"
@@ -107,14 +108,24 @@ bool ClusterKeys::has(const std::string& id) {
   return found || found.error().code != ErrorCode::kNotFound;
 }
 
+Result<void> ClusterKeys::store_owners_keys(const std::string& id, const std::string& url) {
+  const auto remote = std::ranges::find(remotes_, url, &model::RemoteCluster::url);
+  if (remote == remotes_.end() || !remote->take_over || id.contains('@')) return {};
+  ESAAS_TRY(const store::ClusterSecret secret, read_owners_keys(*remote));
+  return store::put_cluster_secret(*secrets_, id, secret);
+}
+
 es::Target ClusterKeys::target_of(ClusterAddress address) {
   es::Target target;
   if (!address.keys.empty()) {
+    // If that fails, the hold keys_are_missing says so.
+    if (!has(address.keys)) std::ignore = store_owners_keys(address.keys, address.origin.url());
     const auto keys = find(address.keys);
     if (keys) target = (*keys)->access;
     if (!keys) address.nodes.clear();
   }
-  target.cluster = std::move(address.cluster);
+  target.cluster = address.origin.url().empty() ? address.cluster : address.origin.cluster_name();
+  target.id = std::move(address.cluster);
   target.names = std::move(address.names);
   for (auto& [host, port] : address.nodes) target.endpoints.push_back({std::move(host), port});
   return target;

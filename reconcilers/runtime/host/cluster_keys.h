@@ -7,6 +7,7 @@
 #include <map>
 #include <string>
 
+#include "core/model/remote_cluster.h"
 #include "reconcilers/companions/haproxy/runtime.h"
 #include "reconcilers/loop/ports.h"
 #include "reconcilers/runtime/clients/elasticsearch.h"
@@ -22,7 +23,9 @@ namespace esaas::loop {
 class ClusterKeys {
  public:
   /// `secrets` may be null: no cluster can be secured.
-  ClusterKeys(store::SecretStore* secrets, Duration lifetime) : secrets_(secrets), lifetime_(lifetime) {}
+  /// An adopted cluster gets the keys that its entry among `remotes` names.
+  ClusterKeys(store::SecretStore* secrets, Duration lifetime, std::vector<model::RemoteCluster> remotes = {})
+      : secrets_(secrets), lifetime_(lifetime), remotes_(std::move(remotes)) {}
 
   /// False only when the secret store is known to lack them.
   bool has(const std::string& id);
@@ -70,9 +73,11 @@ class ClusterKeys {
   Result<const Keys*> find_complete(const std::string& id);
   Result<const Keys*> find_or_make(const std::string& id);
   Result<void> make(const std::string& secret_id, const std::string& password);
+  Result<void> store_owners_keys(const std::string& id, const std::string& url);
 
   store::SecretStore* secrets_;
   Duration lifetime_;
+  std::vector<model::RemoteCluster> remotes_;
   std::map<std::string, Keys> known_;
 };
 

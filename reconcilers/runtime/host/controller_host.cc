@@ -342,6 +342,13 @@ class ControllerHost::Impl final : public Ports {
     });
   }
 
+  void propose_adoption(std::string url, std::string tenant,
+                        std::function<void(Result<reconcile::AdoptionProposal>)> answer) {
+    asio::post(io_, [this, url = std::move(url), tenant = std::move(tenant), answer = std::move(answer)]() mutable {
+      live_reads_.propose_adoption(url, tenant, std::move(answer));
+    });
+  }
+
   void refresh_survey(std::function<void()> done) {
     asio::post(io_, [this, done = std::move(done)]() mutable {
       platforms_.refresh_survey([this, done = std::move(done)] {
@@ -499,7 +506,8 @@ class ControllerHost::Impl final : public Ports {
   store::WorkPool snapshot_pool_{"controller-disk", 1};
   std::unique_ptr<store::LogWriter> writer_;
   es::Client elasticsearch_;
-  ClusterKeys keys_{config_.secrets, config_.controller.settings.certificate_lifetime};
+  ClusterKeys keys_{config_.secrets, config_.controller.settings.certificate_lifetime,
+                    config_.controller.settings.remotes};
   ProxyCalls proxies_{io_, config_, keys_};
   CopyRunner copies_{keys_, config_.controller.settings.remotes};
   PlatformConnections platforms_{io_,
@@ -555,6 +563,11 @@ void ControllerHost::read_documents(std::string cluster, EngineRead read,
 }
 void ControllerHost::read_searches(std::string cluster, std::function<void(Result<haproxy::Searches>)> answer) {
   if (auto owed = impl_->owe(std::move(answer))) impl_->read_searches(std::move(cluster), std::move(owed));
+}
+void ControllerHost::propose_adoption(std::string url, std::string tenant,
+                                      std::function<void(Result<reconcile::AdoptionProposal>)> answer) {
+  if (auto owed = impl_->owe(std::move(answer)))
+    impl_->propose_adoption(std::move(url), std::move(tenant), std::move(owed));
 }
 void ControllerHost::vet(std::shared_ptr<const state::Cluster> cluster,
                          std::function<void(std::vector<std::string>)> answer) {

@@ -96,6 +96,8 @@ class ControllerHost final : public PublishedFront {
   void read_documents(std::string cluster, EngineRead read,
                       std::function<void(Result<es::RequestAnswer>)> answer) override;
   void read_searches(std::string cluster, std::function<void(Result<haproxy::Searches>)> answer) override;
+  void propose_adoption(std::string url, std::string tenant,
+                        std::function<void(Result<reconcile::AdoptionProposal>)> answer) override;
   void vet(std::shared_ptr<const state::Cluster> cluster,
            std::function<void(std::vector<std::string>)> answer) override;
   void refresh_survey(std::function<void()> done) override;

@@ -141,7 +141,12 @@ std::function<void(CopyJob)> CopyRunner::prepare(const std::string& follower, As
     if (!link->is_stopped) publish_tally(job.follower.cluster, job.order.meter);
     link->pace.limit(job.following.rate_max_mib());
     for (const event::ClusterUserChanged& change : job.order.users) {
-      es::SettingRequest& request = task.users.emplace_back(es::user_request(change, job.follower.version));
+      const bool lacks_roles = !job.follower.origin.url().empty();
+      if (auto role =
+              change.has_after() ? es::role_request(change.after(), job.follower.version, lacks_roles) : std::nullopt)
+        task.users.push_back(std::move(*role));
+      es::SettingRequest& request =
+          task.users.emplace_back(es::user_request(change, job.follower.version, lacks_roles));
       if (!change.has_after()) continue;
       const auto hash = keys_.password_hash(es::secret_subject(change.after()));
       if (!hash) {

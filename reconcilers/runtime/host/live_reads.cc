@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/commands/outside.h"
 #include "core/model/address.h"
 #include "core/model/ids.h"
 #include "core/state/contents.h"
@@ -11,6 +12,7 @@
 #include "reconcilers/loop/parts/cluster_polls.h"
 #include "reconcilers/loop/parts/companions.h"
 #include "reconcilers/runtime/host/companion_secrets.h"
+#include "reconcilers/runtime/host/outside_look.h"
 
 namespace esaas::loop {
 namespace {
@@ -113,6 +115,21 @@ void LiveReads::read_searches(const state::FleetState& fleet, const std::string&
   proxies_.collect_searches(
       std::move(proxies), {},
       [share = std::move(*share), answer = std::move(answer)](auto given) { answer(std::move(given)); });
+}
+
+void LiveReads::propose_adoption(const std::string& url, const std::string& tenant,
+                                 std::function<void(Result<reconcile::AdoptionProposal>)> answer) {
+  const reconcile::Settings& settings = config_.controller.settings;
+  const auto remote = command::find_adoptable(settings.remotes, url, tenant);
+  if (!remote) return answer(std::unexpected(remote.error()));
+  auto share = sample_reads_of_each_.take((*remote)->url);
+  if (!share) return answer(std::unexpected(share.error()));
+  look_outside(
+      elasticsearch_, **remote, config_.elasticsearch_timeout,
+      [&settings, remote = *remote, share = std::move(*share), answer = std::move(answer)](const auto& answers) {
+        answer(answers ? reconcile::propose_adoption(*answers, *remote, settings.catalogue)
+                       : std::unexpected(answers.error()));
+      });
 }
 
 void LiveReads::read_log(const TaskOnAgent& task, std::function<void(Result<TaskLog>)> answer) {

@@ -32,6 +32,7 @@ haproxy::Orders orders_for(const std::string& cluster, const model::ProxyAccess&
                               .drained = server.drained()});
     const std::size_t slash = server.node().find('/');  // reconcile::server_name
     orders.cluster = slash == std::string::npos ? cluster : server.node().substr(0, slash);
+    if (server.has_cluster_name()) orders.cluster = server.cluster_name();
   }
   for (const model::ProxyUser& user : access.users()) {
     auto digest = digest_for(cluster, user, secrets);

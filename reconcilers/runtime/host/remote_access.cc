@@ -5,6 +5,8 @@
 #include "core/model/capabilities.h"
 #include "reconcilers/engines/copy/json.h"
 #include "reconcilers/runtime/http/fetch.h"
+#include "reconcilers/runtime/tls/authority.h"
+#include "store/os/durable_file.h"
 #include "store/os/secret_file.h"
 
 namespace esaas::loop {
@@ -20,6 +22,18 @@ Result<es::Target> read_access(const model::RemoteCluster& remote) {
   ESAAS_TRY(const std::string password, store::read_secret(remote.password_file, "password_file"));
   target.authorization = basic_authorization(remote.username, password);
   return target;
+}
+
+Result<store::ClusterSecret> read_owners_keys(const model::RemoteCluster& remote) {
+  store::ClusterSecret secret;
+  ESAAS_TRY(secret.authority, store::read_whole(remote.ca_file));
+  ESAAS_TRY(secret.authority_key, store::read_whole(remote.ca_key_file));
+  ESAAS_TRY(secret.password, store::read_secret(remote.password_file, "password_file"));
+  if (!tls::has_key({secret.authority, secret.authority_key})) {
+    return fail(ErrorCode::kInvalidArgument,
+                "ca_key_file must hold the key of the first certificate in ca_file, in PEM and without a passphrase");
+  }
+  return secret;
 }
 
 Result<std::string> read_version(const copy::Side& side, const std::string& url) {

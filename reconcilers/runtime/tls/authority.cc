@@ -171,6 +171,13 @@ Result<KeyPair> make_authority(const std::string& name, Duration lifetime) {
               nullptr, nullptr);
 }
 
+bool has_key(const KeyPair& pair) {
+  const auto no_passphrase = [](char*, int, int, void*) { return -1; };
+  const Certificate certificate(PEM_read_bio_X509(buffer_of(pair.certificate).get(), nullptr, nullptr, nullptr));
+  const Key key(PEM_read_bio_PrivateKey(buffer_of(pair.key).get(), nullptr, no_passphrase, nullptr));
+  return certificate && key && X509_check_private_key(certificate.get(), key.get()) == 1;
+}
+
 Result<KeyPair> issue(const KeyPair& authority, const Order& order) {
   const Certificate issuer(PEM_read_bio_X509(buffer_of(authority.certificate).get(), nullptr, nullptr, nullptr));
   const Key signer(PEM_read_bio_PrivateKey(buffer_of(authority.key).get(), nullptr, nullptr, nullptr));
@@ -180,8 +187,10 @@ Result<KeyPair> issue(const KeyPair& authority, const Order& order) {
                                                  : "clientAuth";
   Extensions extensions{{NID_basic_constraints, "critical,CA:FALSE"},
                         {NID_key_usage, "critical,digitalSignature"},
-                        {NID_ext_key_usage, uses},
-                        {NID_authority_key_identifier, "keyid:always"}};
+                        {NID_ext_key_usage, uses}};
+  // An owner's authority may have none.
+  if (X509_get0_subject_key_id(issuer.get()) != nullptr)
+    extensions.emplace_back(NID_authority_key_identifier, "keyid:always");
   if (!order.hosts.empty()) extensions.emplace_back(NID_subject_alt_name, alternative_names(order.hosts));
   return make(order.name, order.lifetime, std::move(extensions), issuer.get(), signer.get());
 }

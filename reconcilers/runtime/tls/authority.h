@@ -44,4 +44,7 @@ Result<Contents> inspect(const std::string& pem);
 Result<KeyPair> make_authority(const std::string& name, Duration lifetime);
 Result<KeyPair> issue(const KeyPair& authority, const Order& order);
 
+/// The key is readable, and is that of the first certificate.
+bool has_key(const KeyPair& pair);
+
 }  // namespace esaas::tls

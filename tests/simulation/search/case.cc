@@ -10,9 +10,9 @@
 namespace esaas::simulation::search {
 namespace {
 
-constexpr std::array kChangeNames{"scale-out", "scale-in", "restart", "full-restart", "upgrade", "grow",
-                                  "replace",   "evacuate", "suspend", "undelete",     "move",    "drain",
-                                  "recover",   "outage",   "rename",  "masters",      "disks"};
+constexpr std::array kChangeNames{"scale-out", "scale-in", "restart",   "full-restart", "upgrade", "grow",
+                                  "replace",   "evacuate", "suspend",   "undelete",     "move",    "drain",
+                                  "recover",   "outage",   "take-over", "rename",       "masters", "disks"};
 constexpr std::array kFaultNames{"crash", "pause", "evict", "lost", "late", "stale", "controller", "cancel"};
 
 bool is_possible(const Scenario& scenario) {
@@ -23,6 +23,7 @@ bool is_possible(const Scenario& scenario) {
     case Change::kDrain:
       return scenario.is_on_kubernetes ? scenario.data_nodes == 3 && !scenario.has_own_master : scenario.data_nodes > 1;
     case Change::kRecover: return scenario.data_nodes == 3 && !scenario.is_on_kubernetes && scenario.version == "2.3.3";
+    case Change::kTakeOver: return !scenario.is_on_kubernetes;
     default: return true;
   }
 }

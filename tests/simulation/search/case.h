@@ -23,6 +23,7 @@ enum class Change : std::uint8_t {
   kDrain,     ///< Mesos drains two agents in turn, and reactivates them in the same order
   kRecover,   ///< one node restarts, and its shards recover for longer than any of the controller's timers
   kOutage,    ///< all nodes crash in quick succession, and the controller starts them again
+  kTakeOver,  ///< it runs outside, is moved in, and is given back
   kRename,    ///< one definition adds a group and removes the old one
   kMasters,   ///< one definition moves the votes to a dedicated master, or back to data nodes
   kDisks,     ///< another disk type

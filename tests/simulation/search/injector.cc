@@ -4,10 +4,12 @@
 
 #include "core/model/platforms.h"
 #include "core/state/node_facts.h"
+#include "core/state/outside.h"
 #include "core/state/platforms.h"
 #include "reconcilers/plan/facts/votes.h"
 #include "tests/simulation/kubernetes/model_kubernetes.h"
 #include "tests/simulation/kubernetes/model_scheduler.h"
+#include "tests/simulation/lacks.h"
 
 namespace esaas::simulation::search {
 
@@ -49,6 +51,11 @@ AppendFault Injector::at_append() {
     if (!state::has_place(node) || state::is_unscheduled(node) ||
         state::is_companion(*state::find_group(cluster.spec(), node.group())))
       continue;
+    if (state::is_outside(node)) {
+      if (!simulation_.elasticsearch().processes().contains(node.name())) continue;
+      for (const FaultKind kind : {kCrash, kPause}) possible_.push_back({kind, step_, node.name()});
+      continue;
+    }
     if (!lost_agents_.contains(node.place().agent_id())) possible_.push_back({kLostMachine, step_, node.name()});
     if (!simulation_.elasticsearch().processes().contains(node.task().task_id())) continue;
     for (const FaultKind kind : {kCrash, kPause}) possible_.push_back({kind, step_, node.name()});
@@ -83,10 +90,12 @@ void Injector::strike(const Fault& fault, const state::Cluster& cluster) {
   if (node == nullptr && fault.kind <= FaultKind::kLostMachine)
     return simulation_.journal().violate("no such node: " + fault.node);
   switch (fault.kind) {
-    case FaultKind::kCrash: return simulation_.mesos().runner().crash_process(node->task().task_id());
+    case FaultKind::kCrash:
+      if (state::is_outside(*node)) return engines.kill(node->name());
+      return simulation_.mesos().runner().crash_process(node->task().task_id());
     case FaultKind::kPause:
-      engines.set_paused(node->place().volume_id(), true);
-      return end_after(45s, [&engines, volume = node->place().volume_id()] { engines.set_paused(volume, false); });
+      engines.set_paused(volume_of(*node), true);
+      return end_after(45s, [&engines, volume = volume_of(*node)] { engines.set_paused(volume, false); });
     case FaultKind::kEviction: return end_after(0s, [this, name = fault.node] { evict(name, 100); });
     case FaultKind::kLostMachine: return lose_machine(cluster, node->place());
     case FaultKind::kLateAnswers:

@@ -11,6 +11,7 @@
 #include "tests/simulation/kubernetes/model_kubernetes.h"
 #include "tests/simulation/lacks.h"
 #include "tests/simulation/search/injector.h"
+#include "tests/simulation/search/old_cluster.h"
 #include "tests/store/log_fixture.h"
 
 namespace esaas::simulation::search {
@@ -48,6 +49,10 @@ std::vector<model::Request> requests_of(const Scenario& scenario) {
       request.mutable_resize()->mutable_resources()->set_disk_mib(scenario.change == Change::kGrow ? 4096 : 1024);
       break;
     case Change::kMove: request.mutable_move()->set_platform(scenario.is_on_kubernetes ? "mesos" : "kube"); break;
+    case Change::kTakeOver:
+      request.mutable_move()->set_platform("mesos");
+      requests.emplace_back().mutable_move()->set_platform("outside");
+      break;
     case Change::kSuspend:
       request.mutable_suspend();
       requests.emplace_back().mutable_resume();
@@ -155,6 +160,12 @@ class Trial {
       nodes.mutable_settings(0)->set_value("all");
     }
     (scenario.has_own_master ? *add_group(spec, "master", 1, {}) : nodes).add_roles(model::NODE_ROLE_MASTER);
+    if (scenario.change == Change::kTakeOver) {
+      old_cluster_.emplace(simulation_, scenario).start();
+      simulation_.pass(30s);
+      request.mutable_create()->mutable_origin()->set_url(kOutsideUrl);
+      request.mutable_create()->mutable_origin()->set_cluster_name(kCluster);
+    }
     simulation_.workload().ask(kCluster, std::move(request));
     if (!simulation_.until([&] { return simulation_.settled() && engine() != nullptr; }, 5min))
       simulation_.journal().violate("the cluster is not created");
@@ -223,6 +234,10 @@ class Trial {
       if (is_sound() && ending_ != Ending::kQuorumLost && !is_cancelled() &&
           status != model::OPERATION_STATUS_SUCCEEDED)
         simulation_.journal().violate("the operation does not succeed: " + simulation_.workload().refusal_of(key));
+      if (old_cluster_ && is_sound() && ending_ != Ending::kQuorumLost) {
+        reach([&] { return is_at_rest(); });
+        old_cluster_->check_at_rest();
+      }
     }
     reach([&] { return is_at_rest(); });
   }
@@ -353,6 +368,7 @@ class Trial {
   void delete_cluster() {
     if (!simulation_.until([&] { return !cluster().holds().empty(); }, 15min))
       return simulation_.journal().violate("no hold explains the lost quorum");
+    if (old_cluster_) return;  // only its owner can end its old nodes
     simulation_.workload().delete_all();
     if (!simulation_.until([&] { return simulation_.state().clusters.empty(); }, 15min))
       simulation_.journal().violate("the cluster cannot be deleted");
@@ -361,6 +377,7 @@ class Trial {
   const Case& case_;
   Simulation simulation_;
   Injector injector_;
+  std::optional<OldCluster> old_cluster_;
   std::string evacuated_;  // an agent's id
   Ending ending_ = Ending::kGoal;
 };

@@ -57,7 +57,7 @@ function policyText(policies?: Schema<"model.Policies">): string {
 function Summary({ cluster, today, dataBytes }: ClusterProps & { dataBytes?: number }) {
   const facts: Column<Cluster>[] = [
     { label: t("Version"), text: ({ spec }) => engineTitle(spec?.version) },
-    { label: t("Runs on"), text: ({ spec }) => spec?.platform ?? "mesos" },
+    { label: t("Runs on"), text: ({ spec }) => (spec?.outside ? "outside" : (spec?.platform ?? "mesos")) },
     { label: t("Nodes"), text: nodeCount },
     {
       label: t("Shards"),

@@ -40,6 +40,7 @@ export function Security({ cluster: { following, spec }, can, root }: SectionPro
             <div class="field-row">
               <Select label={t("Role")} options={optionsOf(USER_ROLES)} {...user.at("role").text()} />
               <Password of={user} />
+              <Input label={t("Indices")} hint={t("Names or patterns. Leave empty to allow all.")} {...user.at("indices").words()} />
               {(spec?.platform || user.at("publish").exists) && (
                 <Checkbox label={t("Publish the password in a Kubernetes Secret")} {...user.at("publish").flag()} />
               )}
