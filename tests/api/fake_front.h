@@ -37,6 +37,12 @@ class FakeFront : public loop::Front {
   /// Compares with `books`; kUnavailable while there are none.
   void ledger(std::function<void(Result<reconcile::Ledger>)> answer) override;
   /// Answers of `observation` what is asked; kUnavailable while there is none.
+  void propose_adoption(std::string url, std::string,
+                        std::function<void(Result<reconcile::AdoptionProposal>)> answer) override {
+    es::Catalogue catalogue;
+    catalogue.artifacts["7.17.28"];
+    answer(reconcile::propose_adoption(outside, {.url = std::move(url)}, catalogue));
+  }
   void observe(std::string cluster, reconcile::Questions questions,
                std::function<void(Result<reconcile::Observation>)> answer) override;
   /// Answers `node_log`; kUnavailable while there is none.
@@ -64,6 +70,7 @@ class FakeFront : public loop::Front {
   std::optional<reconcile::MasterBooks> books;
   reconcile::Stock stock;                             ///< comes with the books
   std::optional<reconcile::Observation> observation;  ///< without snapshots of repositories that it does not list
+  reconcile::OutsideAnswers outside;                  ///< of any cluster that is to be adopted
   std::set<std::string> slow_clusters;                ///< `observe` never answers for these
   std::atomic<std::size_t> looks = 0;
   es::RequestAnswer engine_answer{200, "{}"};

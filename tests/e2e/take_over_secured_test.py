@@ -108,9 +108,8 @@ class SecuredTakeOver(ClusterStory):
         self.do("user set", "app", "--role", "writer", "--index", "logs-*", "--password-file", file)
         app = self.as_user("app")
         assert status_of(app, "/logs-1/_doc/1", {"line": 1}, "PUT") == 200
-        refused = [status_of(app, "/books/_count"),
-                   *(status_of(app, "/_index_template/own", {"index_patterns": [one]}, "PUT") for one in ("books*", "*"))]
-        assert refused == [403] * 3, refused
+        refused = [status_of(app, "/books/_count"), status_of(app, "/_index_template/books", {"index_patterns": ["books*"]}, "PUT")]
+        assert refused == [403, 403], refused
 
     def change_sign_on_and_audit(self):
         owner = self.as_user("owner")

@@ -834,7 +834,12 @@
             schema: {$ref: '#/components/schemas/adoption'}
             example:
               origin: {url: 'http://10.0.0.5:9200', cluster_name: elasticsearch}
-              spec: {version: 7.17.28, node_groups: [{name: data, roles: [master, data], count: 1, resources: {cpus_milli: 2000, mem_mib: 4096, disk_mib: 1024}}]}
+              spec:
+                version: 7.17.28
+                plugins: []
+                node_groups:
+                  - {name: data, roles: [master, data], count: 1, resources: {cpus_milli: 2000, mem_mib: 4096, disk_mib: 1024},
+                     constraints: [], disk_type: '', preemptible: false, settings: [], version: ''}
               nodes: [{name: es1, address: '10.0.0.5:9200', is_master: true, holds_data: true}]
               repositories: []
               obstacles: []

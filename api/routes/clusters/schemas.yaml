@@ -483,7 +483,7 @@ adoption:
   required: [origin, spec, nodes, repositories, obstacles, owner_changes, notes, bytes, seconds]
   properties:
     origin: {$ref: '#/components/schemas/model.Origin'}
-    spec: {$ref: '#/components/schemas/asked.ClusterSpec'}
+    spec: {$ref: '#/components/schemas/model.ClusterSpec'}
     nodes:
       type: array
       items:
