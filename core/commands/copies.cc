@@ -11,6 +11,7 @@
 #include "core/model/remote_cluster.h"
 #include "core/state/companions.h"
 #include "core/state/following.h"
+#include "core/state/kept.h"
 
 namespace esaas::command {
 namespace {
@@ -146,6 +147,9 @@ Result<void> check_follower(const state::FleetState& state, const state::Cluster
     return unfit(fmt::format("{}, whose lifecycle rules decide: change {} instead", follows, source));
   // Nothing is copied to a former source before its rescue, which may need the volume.
   if (request.has_restore_kept() && !request.restore_kept().index() && stage != model::COPY_STAGE_RESCUING) {
+    // Without a master, it can be neither rescued nor detached.
+    const model::Kept* kept = state::find_kept(cluster, request.restore_kept().name());
+    if (kept != nullptr && state::master_that_lost(cluster, *kept) != nullptr) return {};
     return unfit(fmt::format("{}, and the copy would overwrite the volume: first `esaas cluster release {} --detach`",
                              follows, cluster.name()));
   }

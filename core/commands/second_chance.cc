@@ -116,6 +116,8 @@ Result<void> check_keeping(const state::Cluster& cluster, const model::Request& 
 }
 
 const state::Node* node_that_swaps(const state::Cluster& cluster, const model::Kept& kept) {
+  // Its new volume is empty, and a further master could not be added without an elected one.
+  if (const state::Node* master = state::master_that_lost(cluster, kept)) return master;
   const state::Node* only = nullptr;
   for (const state::Node& node : cluster.nodes()) {
     const model::NodeGroup* group = state::find_group(cluster.spec(), node.group());

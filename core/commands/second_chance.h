@@ -20,7 +20,8 @@ Result<model::Request> settle_keeping(const state::FleetState& state, const stat
 Result<void> check_keeping(const state::Cluster& cluster, const model::Request& request);
 /// What takes back the restore of a volume, besides the count of its group.
 Events cancel_restore(const state::Cluster& cluster, const model::RestoreKept& request);
-/// The node that starts on the volume in place of its own: the only master. Null: the volume comes beside the others.
+/// The node that starts on the volume in place of its own: the only master, or one whose vote is missing.
+/// Null: the volume comes beside the others.
 const state::Node* node_that_swaps(const state::Cluster& cluster, const model::Kept& kept);
 
 Result<void> validate(const model::ProtectCluster& request);

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/events/event.pb.h"
+#include "core/model/health.h"
 #include "core/model/ids.h"
 #include "core/state/evolve_node.h"
 #include "core/state/outage.h"
@@ -38,6 +39,14 @@ const Node* node_assigned_to(const Cluster& cluster, std::string_view volume_id)
 const model::NodeGroup* group_of_volume(const Cluster& cluster, std::string_view volume_id) {
   const auto id = model::parse_id(volume_id);
   return id ? find_group(cluster.spec(), id->node.substr(0, id->node.rfind('-'))) : nullptr;
+}
+
+const Node* master_that_lost(const Cluster& cluster, const model::Kept& kept) {
+  if (model::is_known(cluster.health()) || cluster.health_since_at_us() > kept.since_at_us()) return nullptr;
+  const auto node = std::ranges::find(cluster.nodes(), kept.name(), &Node::lost_volume_id);
+  if (node == cluster.nodes().end() || node->removing()) return nullptr;
+  const model::NodeGroup* group = find_group(cluster.spec(), node->group());
+  return group != nullptr && is_master_eligible(*group) ? &*node : nullptr;
 }
 
 bool may_hold_data(const Cluster& cluster, const Node& node) {

@@ -23,6 +23,9 @@ const Node* node_assigned_to(const Cluster& cluster, std::string_view volume_id)
 /// The group of the node that the volume was made for.
 const model::NodeGroup* group_of_volume(const Cluster& cluster, std::string_view volume_id);
 
+/// The master that was declared lost with this volume, if the cluster has not answered since: it may lack that vote.
+const Node* master_that_lost(const Cluster& cluster, const model::Kept& kept);
+
 /// False only when the log shows that the volume has neither shards nor cluster state.
 bool may_hold_data(const Cluster& cluster, const Node& node);
 bool may_hold_data(const Cluster& cluster, std::string_view volume_id);

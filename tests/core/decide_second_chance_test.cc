@@ -178,6 +178,29 @@ TEST(NodeThatSwaps, TheOnlyMasterKeepsItsVolumeBesideThatOfAFormerPeer) {
   EXPECT_TRUE(swaps_for("search.data-0.volume-90")) << "it has left that one for its first";
 }
 
+TEST(NodeThatSwaps, AMasterReturnsToItsLostVolumeIfTheClusterHasNotAnsweredSince) {
+  state::Cluster cluster;
+  model::NodeGroup& group = *cluster.mutable_spec()->add_node_groups();
+  group.set_name("data");
+  group.add_roles(model::NODE_ROLE_MASTER);
+  for (const char* name : {"data-0", "data-1"}) {
+    state::Node& node = *cluster.add_nodes();
+    node.set_name(name);
+    node.set_group("data");
+  }
+  model::Kept kept;
+  kept.set_name("search.data-1.volume-9");
+  kept.set_since_at_us(20);
+  cluster.mutable_nodes(1)->set_lost_volume_id(kept.name());
+  cluster.set_health_since_at_us(10);
+  EXPECT_EQ(command::node_that_swaps(cluster, kept), &cluster.nodes(1));
+  cluster.set_health_since_at_us(30);
+  EXPECT_EQ(command::node_that_swaps(cluster, kept), nullptr) << "its new volume may have shards";
+  cluster.set_health_since_at_us(10);
+  cluster.mutable_health()->set_status(model::HEALTH_STATUS_RED);
+  EXPECT_EQ(command::node_that_swaps(cluster, kept), nullptr);
+}
+
 TEST_F(DecideSecondChanceTest, OnlyWhatIsKeptIsRestoredOrPurged) {
   EXPECT_EQ(story_.refusal(restore(kKeptVolume)).code, ErrorCode::kNotFound);
   EXPECT_EQ(story_.refusal(purge("search")).code, ErrorCode::kNotFound);

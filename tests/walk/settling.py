@@ -240,6 +240,8 @@ class Settling:
             self.take("user set", name, "has no user for the clients", world.set_client_user, name)
         if cluster["health"]["status"] == "red" and stage_of(cluster) != "released":
             self.take_exits_of_red(service, cluster, asked, unchanged_seconds)
+        if name in world.given_up and "restore_kept" not in asked and unchanged_seconds > 30:
+            self.restore_vote(cluster)
         for hold in cluster["holds"]:
             red = re.search(r"shards of (\S+) are started on the target; if one is lost for good", hold["why"])
             if red and name in world.given_up and unchanged_seconds > 30:
@@ -269,6 +271,13 @@ class Settling:
         is_whole = all(node.get("task", {}).get("joined") for node in cluster["nodes"])
         if cluster["spec"]["version"].startswith("2.") and is_whole and unchanged_seconds > (20 if count_of(cluster) == 1 else 70):
             self.keep_one_replica(service, cluster, "is red with all its nodes")
+
+    def restore_vote(self, cluster):
+        world, name = self.world, cluster["name"]
+        with contextlib.suppress(NotNow):
+            need("may need its vote" in str(world.get(f"/v1/clusters/{name}/why")["conditions"]))
+            kept = need([each["name"] for each in world.kept(cluster) if "declared" in each["why"]])
+            self.take("kept restore", name, "lacks a vote", world.request, "kept", "restore", name, kept[-1])
 
     def reopen_moving_indices(self, service, cluster):
         with contextlib.suppress(OSError):

@@ -347,6 +347,8 @@ Sentences of(const state::Cluster& cluster, const model::RestoreKept& request) {
     return told(
         fmt::format("The documents of {} that {} lacks are copied there.", kept->name(), cluster.following().source()));
   }
+  if (const state::Node* master = state::master_that_lost(cluster, *kept))
+    return told(master->name() + " restarts on this volume, which may have the vote that the cluster lacks.");
   if (const state::Node* master = command::node_that_swaps(cluster, *kept)) {
     return told(master->name() + ", the only master, restarts on this volume: the cluster is unavailable meanwhile.",
                 "What was written since the volume was given up stays on the present volume, which is kept in turn.");

@@ -11,6 +11,7 @@
 #include "core/model/platforms.h"
 #include "core/model/request.h"
 #include "core/state/following.h"
+#include "core/state/kept.h"
 #include "core/state/monitoring.h"
 #include "core/state/network_trial.h"
 #include "core/state/outside.h"
@@ -102,10 +103,15 @@ class ClusterCheck {
   void check_health() const {
     const model::HealthStatus health = cluster_.health().status();
     if (!model::is_known(cluster_.health())) {
-      if (cluster_.bootstrapped())
-        reporter_.add(
-            kSilent, [] { return "The cluster does not report its health: its master may hang, or none is elected."; },
-            cluster_.health_since_at_us());
+      if (!cluster_.bootstrapped()) return;
+      Condition& condition = reporter_.add(
+          kSilent, [] { return "The cluster does not report its health: its master may hang, or none is elected."; },
+          cluster_.health_since_at_us());
+      const auto has_vote = [&](const model::Kept& kept) { return state::master_that_lost(cluster_, kept) != nullptr; };
+      if (std::ranges::any_of(cluster_.kept().items(), has_vote)) {
+        condition.remedy = {"A master was declared lost, and the others may need its vote. Restore its volume.",
+                            "esaas kept list {cluster}"};
+      }
       return;
     }
     if (health != model::HEALTH_STATUS_GREEN) {
