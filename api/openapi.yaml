@@ -168,7 +168,7 @@ components:
       description: The cluster
       headers:
         ETag: {schema: {type: string}}
-      content: {application/json: {schema: {allOf: [{$ref: '#/components/schemas/state.Cluster'}, {type: object, required: [endpoints], properties: {status: {$ref: '#/components/schemas/cluster_status'}, holds: {type: array, items: {$ref: '#/components/schemas/hold'}}, endpoints: {type: array, items: {$ref: '#/components/schemas/endpoint'}}, doing: {type: array, items: {type: string}, description: 'Progress of its recoveries and snapshots'}, copied_documents: {type: integer, description: 'In the stage copying: about how many documents it has so far. Only the leader knows it'}, lag_s: {type: integer, description: 'Of a follower: seconds since the newest complete pass began; absent while unknown'}}}]}}}
+      content: {application/json: {schema: {allOf: [{$ref: '#/components/schemas/state.Cluster'}, {type: object, required: [endpoints], properties: {has_way_back: {type: boolean, description: It was adopted and can move back outside}, status: {$ref: '#/components/schemas/cluster_status'}, holds: {type: array, items: {$ref: '#/components/schemas/hold'}}, endpoints: {type: array, items: {$ref: '#/components/schemas/endpoint'}}, doing: {type: array, items: {type: string}, description: 'Progress of its recoveries and snapshots'}, copied_documents: {type: integer, description: 'In the stage copying: about how many documents it has so far. Only the leader knows it'}, lag_s: {type: integer, description: 'Of a follower: seconds since the newest complete pass began; absent while unknown'}}}]}}}
     operation:
       description: The operation
       content: {application/json: {schema: {$ref: '#/components/schemas/operation'}}}

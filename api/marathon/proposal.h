@@ -43,6 +43,7 @@ struct CompanionRequest {
 struct Proposal {
   std::string origin;
   std::string old_version;  ///< empty: unknown
+  bool may_be_in_catalogue = true;
   model::CreateCluster create;
   std::vector<CompanionRequest> companions;
   std::vector<Finding> findings;
@@ -55,6 +56,9 @@ struct Import {
 };
 
 Result<Import> propose(const Export& exported, const Choices& choices);
+
+/// Lines for a shell that take the running cluster over. None if its version is unknown, or is to change.
+std::vector<std::string> take_over_commands(const Proposal& proposal);
 
 /// Lines for a shell that copy the data. They use the variable OLD.
 std::vector<std::string> data_commands(const Proposal& proposal);

@@ -38,9 +38,13 @@ std::string report_text(const Proposal& proposal) {
   if (!create.tenant().empty()) text += " of tenant " + create.tenant();
   if (!create.spec().version().empty()) text += ", " + model::engine_title(create.spec().version());
   text += "\n" + report_text(proposal.findings);
+  const auto take_over = take_over_commands(proposal);
+  if (!take_over.empty()) text += "  To take it over while it serves, with a way back:\n";
+  for (const std::string& line : take_over) text += as_line("    " + line);
   for (const std::string& blocker : proposal.blockers) text += as_line("  Cannot be created: " + blocker);
   if (!proposal.blockers.empty()) return text;
-  text += "  To move the data once the cluster exists:\n";
+  text += take_over.empty() ? "  To move the data once the cluster exists:\n"
+                            : "  Or create a new cluster with --apply, and copy the data:\n";
   for (const std::string& line : data_commands(proposal)) text += "    " + line + "\n";
   return text;
 }
@@ -59,10 +63,12 @@ json::object report_json(const Proposal& proposal) {
         {"method", one.method}, {"path", "/v1/clusters/" + proposal.create.name() + one.path}, {"body", one.body}});
   }
   const auto commands = proposal.blockers.empty() ? data_commands(proposal) : std::vector<std::string>{};
+  const auto take_over = take_over_commands(proposal);
   return {{"create", to_json(proposal.create)},
           {"companions", std::move(companions)},
           {"findings", report_json(proposal.findings)},
           {"blockers", json::array(proposal.blockers.begin(), proposal.blockers.end())},
+          {"take_over_commands", json::array(take_over.begin(), take_over.end())},
           {"data_commands", json::array(commands.begin(), commands.end())}};
 }
 

@@ -7,6 +7,7 @@
 #include "core/model/rule_names.h"
 #include "core/state/fleet_state.h"
 #include "core/state/launch_inputs.h"
+#include "core/state/outside.h"
 #include "reconcilers/fleet/reports/conditions.h"
 #include "reconcilers/fleet/reports/hold_conditions.h"
 #include "store/views/user_names.h"
@@ -32,6 +33,7 @@ json::object present(const state::Cluster& cluster) {
     json::array& groups = object["spec"].at("node_groups").as_array();
     groups.erase(groups.begin() + i);
   }
+  if (state::has_way_back(cluster)) object["has_way_back"] = true;
   object["status"] = reports::status_of(cluster);
   object["endpoints"] = endpoints_of(cluster);
   return object;

@@ -12,6 +12,7 @@
 #include "core/state/companions.h"
 #include "core/state/following.h"
 #include "core/state/kept.h"
+#include "core/state/outside.h"
 
 namespace esaas::command {
 namespace {
@@ -64,6 +65,9 @@ Result<void> check_copy(const state::FleetState& state, const state::Cluster& ta
   }
   if (name == target.name()) return refuse("source", "must be another cluster", "known_cluster");
   if (source->phase() != state::CLUSTER_PHASE_RUNNING) return unfit("cluster " + name + " is not running");
+  // After a switch the source follows, and the copier overwrites its indices.
+  if (source->spec().outside() || state::has_outside_nodes(*source))
+    return unfit(fmt::format("{} runs on nodes that ESaaS has not started: move it first, or copy its URL", name));
   if (source->has_following())
     return unfit(fmt::format("{0} follows {1}: copy {1} instead", name, source->following().source()));
   for (const state::Cluster* other : state::followers_of(state, *source)) {
@@ -251,6 +255,8 @@ Result<void> check_following(const state::FleetState& state, const state::Cluste
   for (const state::Cluster* follower : state::followers_of(state, cluster)) {
     // That follower cannot be deleted before this cluster answers, which it may never do.
     if (request.has_delete_() && follower->following().stage() == model::COPY_STAGE_UNBLOCKING) continue;
+    if (request.move().platform() == model::kOutside && !state::is_released(*follower))
+      return unfit(follower->name() + " already follows " + cluster.name() + ": release it first");
     // A released address changes its protocol with its source.
     if (request.has_delete_() || request.has_copy() || (request.has_security() && !state::is_released(*follower))) {
       return unfit(fmt::format("{0} follows {1}, and its address leads there: {2} {0} first", follower->name(),

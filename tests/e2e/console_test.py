@@ -21,6 +21,7 @@ from pathlib import Path
 
 import kibana_test
 from installation import TOP, Installation, fetched_tool, skip
+from old_cluster import OldCluster
 
 DAY_US = 86_400_000_000
 ACCOUNTS = {
@@ -156,8 +157,13 @@ def main():
     esaas = Installation(options.esaas, "127.0.78.11", agents=4, master=os.environ.get("ESAAS_MESOS_MASTER"),
                          version=kibana_test.VERSION if options.story == "kibana" else "2.3.3",
                          embedded_settings=f"mem_mib = 4096\ndisk_mib = {32768 if options.story == 'daily' else 8192}\n")
+    old = None
     try:
         configure(esaas, options.story)
+        if options.story == "adoption":
+            old = OldCluster(esaas.root, esaas.version, "127.0.78", masters=0, data=1)
+            old.start("es-d0")
+            setup |= {"old_url": old.allow(esaas), "old_pid": old.processes["es-d0"].pid}
         history = History(esaas, options.shifted_clock)
         history.live(with_crash=options.story == "daily")
         if options.story == "keeping":
@@ -166,6 +172,8 @@ def main():
                   "token": (esaas.data / "admin-token").read_text().strip()}
         subprocess.run(["node", TOP / "tests/e2e/browser/run.mjs"], input=json.dumps(setup), text=True, check=True)
     finally:
+        if old:
+            old.close()
         esaas.close()
 
 

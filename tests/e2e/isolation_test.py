@@ -69,6 +69,7 @@ class Story:
         self.campaigns_stay_in_their_tenant()
         self.definitions_stay_in_their_tenant()
         self.conditions_stay_in_their_tenant()
+        self.another_tenants_node_cannot_be_adopted()
 
     def attempts(self):
         """By attempt, what came of it in a new companion and on a new start of a's node."""
@@ -170,6 +171,11 @@ class Story:
             refused = start(request, "--all")
             print(refused.stderr)
             assert refused.returncode != 0 and self.esaas.cluster("ant")["revision"] == revision, refused
+
+    def another_tenants_node_cannot_be_adopted(self):
+        token, url = self.esaas.root / "token-of-a", f"http://{self.b.known[0]}"
+        says(self.esaas.run("cluster", "adopt", "mine", "--from", url, token_file=token, check=False).stderr, "take_over = true")
+        says(self.esaas.run("cluster", "old-node", "list", "bee", token_file=token, check=False).stderr, "there is no cluster bee")
 
     def definitions_stay_in_their_tenant(self):
         token, file = self.esaas.root / "token-of-a", self.esaas.root / "definition.json"

@@ -25,12 +25,12 @@ def user(name, *groups):
             "lastName": name, "groups": groups, "credentials": [{"type": "password", "value": PASSWORD}]}
 
 
-def start_keycloak(esaas, port):
+def start_keycloak(esaas, port, **client_settings):
     home = esaas.root / "keycloak"
     shutil.copytree(fetched_tool("keycloak"), home)
     (home / "data/import").mkdir(parents=True)
     client = {"clientId": "esaas", "secret": CLIENT_SECRET, "redirectUris": [f"http://127.0.0.1:{esaas.port}/v1/oidc/callback"],
-              "attributes": {"pkce.code.challenge.method": "S256"}, "protocolMappers": [GROUPS_MAPPER]}
+              "attributes": {"pkce.code.challenge.method": "S256"}, "protocolMappers": [GROUPS_MAPPER], **client_settings}
     (home / "data/import/company-realm.json").write_text(json.dumps({
         "realm": "company", "enabled": True, "clients": [client], "groups": [{"name": "shop-team"}, {"name": "on-call"}],
         "users": [user("operator", "shop-team", "on-call"), user("guest")]}))

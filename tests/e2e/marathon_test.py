@@ -1,5 +1,5 @@
 """marathon_test.py ESAAS: an export of Marathon becomes a cluster with a proxy. The import is broken off and repeated, and the
-commands that it prints move the documents from a node that esaas does not manage."""
+commands that it prints move the documents from a node that esaas does not manage. Its other commands take such a node over."""
 
 import contextlib
 import json
@@ -12,6 +12,7 @@ import urllib.request
 
 from indexing import configure
 from installation import Installation, elasticsearch_archive, free_port, java_home, skip
+from old_cluster import OldCluster
 
 VERSION = "2.3.3"
 DOCUMENTS = 200
@@ -88,6 +89,34 @@ def create(esaas):
     return proposal
 
 
+def run_commands(esaas, commands, old):
+    environment = dict(os.environ, OLD=old, no_proxy="*",
+                       ESAAS_SERVER=f"http://127.0.0.1:{esaas.port}", ESAAS_TOKEN_FILE=str(esaas.data / "admin-token"))
+    script = "\n".join(['esaas() { "$0" "$@"; }', *commands])
+    subprocess.run(["sh", "-ec", script, esaas.binary], env=environment, check=True, timeout=240)
+
+
+def take_over(esaas):
+    esaas.run("cluster", "delete", "logs", "--now", "--confirm", "logs", "--wait")
+    commands = imported(esaas)[0]["take_over_commands"]
+    assert not imported(esaas, "--version", "2.4.6", code=3)[0]["take_over_commands"], "a take-over changes no version"
+    with contextlib.closing(OldCluster(esaas.root / "second", VERSION, "127.0.117", masters=0, data=1)) as old:
+        old.start("es-d0")
+        esaas.stop()
+        url = old.allow(esaas)
+        esaas.start()
+        esaas.wait("the old node answers", old.is_whole)
+        old.ask("/access/line/1?refresh=true", {"number": 1}, "PUT")
+        middle = next(at for at, line in enumerate(commands) if "--apply" in line)
+        run_commands(esaas, commands[:middle], url)
+        assert imported(esaas, "--apply")[1] == {"cluster": "exists", "proxy": "created", "indexer": "deferred"}
+        esaas.run("cluster", "resize", "logs", "--cpus-milli", "300", "--wait")
+        run_commands(esaas, commands[middle:], url)
+        old.stop("es-d0")
+    place = esaas.nodes("logs")["proxy-0"]["place"]
+    esaas.wait("the document is there", lambda: (answers(f"http://{place['hostname']}:{place['http_port']}/access/_count") or {}).get("count") == 1)
+
+
 def move_data(esaas, commands):
     with old_node(esaas) as old:
         bulk = "".join(f'{{"index":{{}}}}\n{{"number":{number}}}\n' for number in range(DOCUMENTS))
@@ -95,10 +124,7 @@ def move_data(esaas, commands):
         esaas.stop()
         configure(esaas, f'[[remote]]\nurl = "{old}"\ntenants = ["shop"]\n')
         esaas.start()
-        environment = dict(os.environ, OLD=old, no_proxy="*",
-                           ESAAS_SERVER=f"http://127.0.0.1:{esaas.port}", ESAAS_TOKEN_FILE=str(esaas.data / "admin-token"))
-        script = "\n".join(['esaas() { "$0" "$@"; }', *commands])
-        subprocess.run(["sh", "-ec", script, esaas.binary], env=environment, check=True, timeout=240)
+        run_commands(esaas, commands, old)
     place = esaas.nodes("logs")["proxy-0"]["place"]
     new = f"http://{place['hostname']}:{place['http_port']}"
     esaas.wait("all documents are there", lambda: (answers(new + "/access/_count") or {}).get("count") == DOCUMENTS, timeout=30)
@@ -111,6 +137,7 @@ def main():
     esaas = Installation(sys.argv[1], first_agent_address="127.0.117.11", agents=3, version=VERSION)
     try:
         move_data(esaas, create(esaas)["data_commands"])
+        take_over(esaas)
         esaas.stop()
         assert imported(esaas)[1] == {"dry run": "skipped"}
     finally:

@@ -16,8 +16,8 @@ HTTP_PORT, TRANSPORT_PORT = 29200, 29300
 class OldCluster:
     """`masters` and `data` are numbers of nodes, on consecutive addresses from `network`.1. Without masters the data nodes vote."""
 
-    def __init__(self, root, version, network, masters, data):
-        self.root, self.version = root / "old", version
+    def __init__(self, root, version, network, masters, data, heap_mib=256):
+        self.root, self.version, self.heap_mib = root / "old", version, heap_mib
         with tarfile.open(elasticsearch_archive(version)) as archive:
             archive.extractall(self.root)
         (self.home,) = self.root.iterdir()
@@ -28,6 +28,13 @@ class OldCluster:
 
     def address(self, name):
         return f"{self.hosts[name]}:{HTTP_PORT}"
+
+    def allow(self, esaas):
+        """In the configuration of a controller that is about to start. Returns the URL."""
+        url = f"http://{self.address('es-d0')}"
+        with (esaas.root / "esaas.toml").open("a") as file:
+            file.write(f'\n[[remote]]\nurl = "{url}"\ntenants = ["shop"]\ntake_over = true\n')
+        return url
 
     def settings(self, name, seeds):
         settings = {"cluster.name": NAME, "node.name": name, "network.host": self.hosts[name], "http.port": HTTP_PORT,
@@ -51,7 +58,7 @@ class OldCluster:
         user = {"user": "nobody"} if os.getuid() == 0 else {}
         if user:
             subprocess.run(["chown", "-R", "nobody", folder, self.home], check=True)
-        heap = "-Xms256m -Xmx256m -XX:TieredStopAtLevel=1"
+        heap = f"-Xms{self.heap_mib}m -Xmx{self.heap_mib}m" + " -XX:TieredStopAtLevel=1" * (self.heap_mib <= 256)
         environment = {"PATH": os.environ["PATH"], "JAVA_HOME": java_home(self.version), "ES_PATH_CONF": str(folder / "config"), "ES_JAVA_OPTS": heap}
         command = [self.home / "bin/elasticsearch"]
         if self.version.startswith("2."):

@@ -21,7 +21,7 @@ set_tests_properties(sick_nodes_2_test sick_nodes_7_test PROPERTIES TIMEOUT 1800
 story(console e2e console ${clock} first_visit en)
 set_tests_properties(console_test PROPERTIES RESOURCE_LOCK console)
 foreach(language en zh)
-  foreach(name first_visit daily configuration changes administration kibana engines monitoring keeping campaigns)
+  foreach(name first_visit daily configuration changes administration kibana engines monitoring keeping campaigns adoption)
     story(console_${name}_${language} console console ${clock} ${name} ${language} --every-width)
     set_tests_properties(console_${name}_${language}_test PROPERTIES TIMEOUT 1800 RESOURCE_LOCK console)
   endforeach()

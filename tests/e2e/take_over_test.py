@@ -1,5 +1,5 @@
-"""take_over_test.py ESAAS VERSION: a cluster that was started without ESaaS is watched, taken over under writes with a kill -9 of the
-controller, and given back."""
+"""take_over_test.py ESAAS VERSION [DELAY_S]: a cluster that was started without ESaaS is watched, taken over under writes with a
+kill -9 of the controller, and given back. Each answer of an engine to the controller takes DELAY_S."""
 
 import contextlib
 import sys
@@ -12,7 +12,8 @@ from old_cluster import NAME, OldCluster
 
 VERSION = sys.argv[2]
 IS_BEFORE_7 = VERSION.startswith("2.")
-NETWORK = f"127.0.{183 + IS_BEFORE_7}"
+DELAY_S = float(sys.argv[3]) if len(sys.argv) > 3 else 0
+NETWORK = f"127.0.{186 if DELAY_S else 183 + IS_BEFORE_7}"
 
 
 def words(done):
@@ -22,7 +23,7 @@ def words(done):
 class TakeOver(ClusterStory):
     def __init__(self, esaas, old):
         super().__init__(esaas, "legacy")
-        self.old, self.url = old, f"http://{old.address('es-d0')}"
+        self.old, self.url = old, old.allow(esaas)
 
     def old_nodes(self):
         return {one["name"]: one["status"] for one in self.esaas.get(f"/v1/clusters/{self.name}/old-nodes")["items"]}
@@ -42,7 +43,7 @@ class TakeOver(ClusterStory):
         said = self.esaas.run("cluster", "adopt", self.name, "--from", self.url, "--tenant", "shop", "--dry-run")
         print(said.stdout)
         assert f"Cluster {NAME} runs {VERSION}" in words(said) and "indices.fielddata.cache.size=20%" in words(said), said
-        assert not self.esaas.get("/v1/clusters")["items"]
+        assert "room for" not in words(said) and not self.esaas.get("/v1/clusters")["items"]
 
     def only_watch(self):
         self.do("adopt", "--from", self.url, "--tenant", "shop", "--despite-obstacles")
@@ -59,7 +60,17 @@ class TakeOver(ClusterStory):
         assert not self.settings(), "nothing is written to a cluster that is only watched"
         self.report("watched")
 
+    def copy_into_another(self):
+        """After a switch, the copier would overwrite its indices."""
+        self.esaas.run("cluster", "create", "other", "--tenant", "shop", "--version", VERSION, "--nodes", "1", "--mem-mib", "512", "--wait")
+        done = self.esaas.run("cluster", "copy", self.name, "other", "--standby", check=False)
+        self.esaas.run("cluster", "delete", "other", "--now", "--confirm", "other", "--wait")
+        return done
+
     def move_in(self):
+        print(preview := words(self.do("move", "--platform", "mesos", "--dry-run")))
+        assert "It fits" in preview
+        assert "or copy its URL" in words(self.copy_into_another())
         operation = self.esaas.json("cluster", "move", self.name, "--platform", "mesos")["operation_id"]
         stopped = []
         while len(stopped) < len(self.old.hosts):
@@ -124,11 +135,11 @@ def main():
     with contextlib.ExitStack() as stack:
         esaas = Installation(sys.argv[1], first_agent_address=f"{NETWORK}.101", agents=8, version=VERSION, unpacked=True)
         stack.callback(esaas.close)
+        if DELAY_S:
+            esaas.slow_down(DELAY_S)
         old = OldCluster(esaas.root, VERSION, NETWORK, masters=3 if IS_BEFORE_7 else 0, data=3)
         stack.callback(old.close)
         story = TakeOver(esaas, old)
-        with (esaas.root / "esaas.toml").open("a") as file:
-            file.write(f'\n[[remote]]\nurl = "{story.url}"\ntenants = ["shop"]\ntake_over = true\n')
         for name in old.hosts:
             old.start(name)
         esaas.start()

@@ -42,7 +42,7 @@ def some_agent(world, service, dice):
     """One that has a task of this service, and runs."""
     host = pick(dice, (node["place"]["hostname"] for cluster in world.members(service) for node in cluster["nodes"] if "place" in node))
     need(not world.is_faulty(f"agent {host}"))
-    return next(agent for agent in world.lab.agents if agent.address == host)
+    return need([agent for agent in world.lab.agents if agent.address == host])[0]  # an old node has none
 
 
 def shake_nodes_on(world, agent, how):

@@ -7,6 +7,7 @@ import contextlib
 import re
 import time
 
+import old_nodes
 import owners
 from checker import DocumentsMissing, check_documents, demand_exit
 from cluster_story import USER
@@ -90,7 +91,7 @@ def troubles_of(cluster):
         return [*found, f"{name} is {cluster['phase']}"]
     found += [f"{name} {node['name']} has not joined" for node in cluster["nodes"] if not node.get("task", {}).get("joined")]
     found += [f"{name} {node['name']} leaves" for node in cluster["nodes"] if node["removing"]]
-    if len(cluster["nodes"]) != sum(group["count"] for group in cluster["spec"]["node_groups"]):
+    if not cluster["spec"].get("outside") and len(cluster["nodes"]) != sum(group["count"] for group in cluster["spec"]["node_groups"]):
         found.append(f"{name} has other nodes than it is to have")
     if cluster["health"]["status"] not in ("green", "yellow"):
         found.append(f"{name} is {cluster['health']['status']}")
@@ -200,6 +201,7 @@ class Settling:
         for operation in self.operations:
             if operation["paused"]:
                 self.take("continue", operation["id"], "is paused", self.control, "continue", operation["id"])
+        old_nodes.take_exits(world)
         for service in world.services:
             for cluster in world.members(service):
                 self.take_exits_of(service, cluster, unchanged_seconds)

@@ -8,6 +8,7 @@ import random
 
 import faults
 import kubernetes_faults
+import old_nodes
 import operations
 import owners
 from journal import ACCEPTED, REFUSED
@@ -29,6 +30,7 @@ STEPS = {
     operations.security: 1.5, operations.users: 5, operations.replace_authority: 4,
     operations.cancel: 4, operations.pause: 2, operations.undo: 4, operations.look_around: 4,
     operations.campaign: 1, operations.freeze: 1, operations.move: 8,
+    old_nodes.move: 8, old_nodes.tend: 60,
     faults.kill_node: 4, faults.kill_proxy: 1.5, faults.kill_gateway: 1, faults.kill_controller: 3, faults.kill_master: 1.5, faults.kill_agent: 1.5,
     faults.cut_off_agent: 1, faults.power_off: 1.5, faults.drain: 3, faults.plan_maintenance: 0.7,
     faults.fill_agent_disk: 2, faults.fill_log_disk: 1,

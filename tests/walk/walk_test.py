@@ -14,12 +14,14 @@ from pathlib import Path
 
 sys.path[1:1] = [str(Path(__file__).resolve().parents[1] / folder) for folder in ("e2e", "lab/mesos")]
 import engines  # noqa: E402
+import old_nodes  # noqa: E402
 import on_kubernetes  # noqa: E402
 from checker import Violation  # noqa: E402
 from gateway import Gateway  # noqa: E402
 from installation import UNCONFINED, Installation, can_confine, skip  # noqa: E402
 from journal import Journal  # noqa: E402
 from mesos_lab import AgentSpec, MesosLab, Unavailable, make_file_system  # noqa: E402
+from old_cluster import OldCluster  # noqa: E402
 from operations import JOB_KINDS  # noqa: E402
 from service import DOUBLE, SINGLE, Service  # noqa: E402
 from settling import Settling  # noqa: E402
@@ -46,6 +48,7 @@ def parse_options():
     parser.add_argument("--kubernetes", action="store_true", help="in place of Mesos")
     parser.add_argument("--machines", type=int, default=AGENTS, help="with --kubernetes; with 3 none is spare")
     parser.add_argument("--moves", action="store_true", help="with --kubernetes: a Mesos beside it, and moves between the two")
+    parser.add_argument("--adopted", action="store_true", help="on Mesos: the first cluster begins outside, and moves in and out")
     parser.add_argument("--go-on", action="store_true", help="after a loss of documents, walk on and fail in the end")
     parser.add_argument("--stay", action="store_true", help="after a failure, leave everything running until SIGTERM")
     return parser.parse_args()
@@ -84,7 +87,7 @@ def begin(world, sizes):
     for number, nodes in enumerate(sizes):
         service = Service(chr(ord("a") + number))
         world.services.append(service)
-        service.front, _ = world.create(service, version, nodes, world.has_security(version))
+        service.front = old_nodes.adopt(world, service) if world.old and not number else world.create(service, version, nodes, world.has_security(version))[0]
         world.used.add(service.front)
         asked.append(world.request("cluster", "proxies", service.front, "--count", 1))
     for operation in asked:
@@ -156,6 +159,9 @@ def keep_evidence(world):
 def run(world, options):
     with open(world.esaas.root / "esaas.toml", "a") as config:
         config.write(JOB_KINDS)
+    if options.adopted:
+        world.old = OldCluster(world.esaas.root, options.engines[0], "127.0.188", masters=0, data=options.nodes[0])
+        world.old_url = world.old.allow(world.esaas)
     try:
         begin(world, options.nodes)
         walk(world, options)
@@ -168,6 +174,8 @@ def run(world, options):
             signal.pause()
         raise
     finally:
+        if world.old:
+            world.old.close()
         world.journal.summary(sum((service.ledger.counts for service in world.services), Counter()))
 
 

@@ -66,6 +66,7 @@ class World:
         self.esaas, self.lab, self.journal, self.engines = esaas, lab, journal, engines
         self.kubernetes = kubernetes
         self.gateway = None  # with one, the first service's clients know only its URL
+        self.old = self.old_url = None  # the first service's cluster, if it was started without ESaaS
         self._urls = {}  # by cluster, each read once
         self.services = []
         self.clusters = {}  # by name, as of the last look

@@ -154,7 +154,14 @@ class ClusterImport {
 Result<int> import_marathon(const Session& session, const ImportOptions& options) {
   ESAAS_TRY(const json::value file, read_data_file(options.file));
   ESAAS_TRY(const marathon::Export exported, marathon::read_export(file));
-  ESAAS_TRY(const marathon::Import proposed, marathon::propose(exported, options.choices));
+  ESAAS_TRY(marathon::Import proposed, marathon::propose(exported, options.choices));
+  if (const auto catalogue = session.get("/v1/catalogue")) {
+    for (marathon::Proposal& proposal : proposed.clusters) {
+      proposal.may_be_in_catalogue = has_item(*catalogue, "/items", [&](const json::object& item) {
+        return cell(item, "version") == proposal.old_version;
+      });
+    }
+  }
   if (!session.json) {
     for (const marathon::Proposal& proposal : proposed.clusters) std::cout << marathon::report_text(proposal) << "\n";
     if (!proposed.left_out.empty()) std::cout << "In no cluster\n" << marathon::report_text(proposed.left_out) << "\n";

@@ -31,15 +31,17 @@ bool waits_for_security(SideOperation& operation, const state::ElasticsearchRequ
   return true;
 }
 
-bool has_role(SideOperation& operation, const model::ClusterUser& user) {
+/// True when the user's own role is written or deleted, or the user needs none.
+bool settle_role(SideOperation& operation, const model::ClusterUser& user, bool deletes) {
   const state::Cluster& cluster = operation.view().cluster();
   auto request = es::role_request(user, cluster.spec().version(), cluster.has_outside());
   if (!request) return true;
-  const RequestAnswered answer = operation.ask({.purpose = std::string(es::kPutUserRole),
-                                                .subject = user.name(),
-                                                .method = std::move(request->method),
-                                                .path = std::move(request->path),
-                                                .body = std::move(request->body)});
+  const RequestAnswered answer =
+      operation.ask({.purpose = std::string(deletes ? es::kRemoveUserRole : es::kPutUserRole),
+                     .subject = user.name(),
+                     .method = deletes ? "DELETE" : std::move(request->method),
+                     .path = std::move(request->path),
+                     .body = deletes ? "" : std::move(request->body)});
   if (answer.progress == RequestProgress::kRefused) operation.fail(std::string(answer.why));
   return answer.progress != RequestProgress::kWaits && answer.progress != RequestProgress::kRefused;
 }
@@ -60,7 +62,7 @@ void reconcile_user(SideOperation& operation) {
   const state::ElasticsearchRequest* sent = operation.find(purpose, subject);
   if (removes && !change.has_before() && sent == nullptr) return operation.fail("There is no user " + name + ".");
   if (waits_for_security(operation, sent)) return;
-  if (!removes && !has_role(operation, user)) return;
+  if (!settle_role(operation, removes ? change.before() : user, removes)) return;
   es::SettingRequest request = es::user_request(change, cluster.spec().version(), cluster.has_outside());
   const RequestAnswered answer = operation.ask({.purpose = std::string(purpose),
                                                 .subject = subject,

@@ -141,8 +141,8 @@ Result<std::string_view> body_of(const Result<RequestAnswer>& answer) {
 std::optional<Verdict> judge(const RequestAnswer& answer, const state::ElasticsearchRequest& request) {
   if (request.purpose() == state::kReloadNodeFiles) return judge_reload(answer);
   const bool removes = request.purpose() == state::kTidyNodeFiles || request.purpose() == kRemoveUser ||
-                       request.purpose() == state::kRevokeCompanion || request.purpose() == state::kLifecycleDelete ||
-                       request.purpose() == state::kRemoveContent;
+                       request.purpose() == kRemoveUserRole || request.purpose() == state::kRevokeCompanion ||
+                       request.purpose() == state::kLifecycleDelete || request.purpose() == state::kRemoveContent;
   if (answer.status == 404 && (removes || is_index_block(request.path()))) return Verdict{true, {}};
   // The answer has a reason for each shard, and the one that matters could be cut off.
   if (answer.status == 409 && kind_of_error(answer.body) == ErrorKind::kWritesAreRunning)

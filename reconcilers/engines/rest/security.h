@@ -35,6 +35,8 @@ inline constexpr std::string_view kPutUserRole = "put_user_role";
 std::optional<SettingRequest> role_request(const model::ClusterUser& user, std::string_view version,
                                            bool lacks_roles = false);
 
+inline constexpr std::string_view kRemoveUserRole = "remove_user_role";
+
 /// Rights that a role of OpenSearch lacks if an older ESaaS began the cluster. The request adds them, and keeps what
 /// the owner has changed in the role. Sent twice, it lists them twice.
 struct RoleAddition {

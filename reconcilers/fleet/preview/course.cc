@@ -13,6 +13,7 @@
 #include "core/state/kept.h"
 #include "core/state/launch_inputs.h"
 #include "core/state/node_facts.h"
+#include "core/state/outside.h"
 #include "core/state/platforms.h"
 #include "reconcilers/fleet/preview/fit_trial.h"
 #include "reconcilers/plan/facts/group_members.h"
@@ -147,6 +148,7 @@ Course course_of(const state::Cluster& before, const state::Cluster& after, cons
   course.all_at_once = after.has_full_restart();
   const bool runs = before.phase() == state::CLUSTER_PHASE_RUNNING && after.phase() == state::CLUSTER_PHASE_RUNNING;
   for (const model::NodeGroup& group : after.spec().node_groups()) {
+    if (state::is_watched(after) && !state::is_companion(group)) continue;
     const std::uint32_t count = request.has_delete_() ? 0 : group.count();
     const auto leaving = members_beyond(after, group, count);
     std::uint32_t kept = 0;

@@ -57,6 +57,7 @@ class Search {
     FitTrial trial(room_, now_);
     Outcome outcome;
     for (int index = 0; index < cluster.spec().node_groups_size(); ++index) {
+      if (cluster.spec().outside() && !state::is_companion(cluster.spec().node_groups(index))) continue;
       const GroupFit fit = trial.fill(cluster, cluster.spec().node_groups(index), has_single_copies_);
       outcome.needing += fit.needing;
       std::ranges::copy(fit.replaced, std::back_inserter(outcome.replaced));
@@ -167,7 +168,8 @@ Fit unknown_fit(const std::string& why) {
 bool needs_room(const state::Cluster* before, const state::Cluster& after) {
   if (after.phase() != state::CLUSTER_PHASE_RUNNING) return false;
   if (before == nullptr || before->phase() != state::CLUSTER_PHASE_RUNNING) return true;
-  if (before->spec().platform() != after.spec().platform()) return true;
+  if (before->spec().platform() != after.spec().platform() || before->spec().outside() != after.spec().outside())
+    return true;
   if (std::ranges::any_of(after.nodes(), [](const state::Node& node) { return node.place().has_outdated(); }))
     return true;
   return std::ranges::any_of(after.spec().node_groups(), [&](const model::NodeGroup& group) {

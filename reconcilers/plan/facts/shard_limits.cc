@@ -294,6 +294,16 @@ Departure departure_at(const state::Cluster& cluster, const model::NodeGroup& gr
   return nodes;
 }
 
+/// On the way back no node names the one that it replaces, but the group is complete without it.
+bool has_successor_outside(const View& view, const Node& node) {
+  if (!view.cluster().spec().outside()) return false;
+  const auto stays = [&](const Node& other) {
+    return &other != &node && other.group() == node.group() && !other.removing() && view.is_listed(other);
+  };
+  const model::NodeGroup* group = state::find_group(view.cluster().spec(), node.group());
+  return group != nullptr && std::ranges::count_if(view.cluster().nodes(), stays) >= group->count();
+}
+
 Departure departure_with(const View& view, const Node& node) {
   Departure nodes;
   std::set<std::string_view> replaced;
@@ -303,7 +313,8 @@ Departure departure_with(const View& view, const Node& node) {
       nodes.leaving.insert(other.name());
       // After a cancel, the node that it was to replace takes its place.
       const Node* former = state::find_node(view.cluster(), other.replaces());
-      if (former != nullptr && !former->removing()) replaced.insert(other.name());
+      if ((former != nullptr && !former->removing()) || has_successor_outside(view, other))
+        replaced.insert(other.name());
     } else if (view.is_listed(other)) {
       nodes.staying.insert(other.name());
       replaced.insert(other.replaces());

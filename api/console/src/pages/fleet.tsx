@@ -181,6 +181,11 @@ export function FleetPage() {
             {t("Kept data")}
           </a>
         )}
+        {may("propose_adoption") && (
+          <a class="button" href={href("/adopt")}>
+            {t("Adopt cluster")}
+          </a>
+        )}
         {may("create_cluster") && (
           <a class="button primary" href={href("/create")}>
             {t("Create cluster")}

@@ -14,6 +14,7 @@ import { PastBanner } from "./time_travel";
 
 const AccountPage = lazy(() => import("../pages/account"));
 const AdminPage = lazy(() => import("../pages/admin"));
+const AdoptPage = lazy(() => import("../pages/change/adopt"));
 const AlertsPage = lazy(() => import("../pages/monitoring/alerts_page"));
 const CampaignsPage = lazy(() => import("../pages/campaigns"));
 const CapacityPage = lazy(() => import("../pages/capacity"));
@@ -45,6 +46,8 @@ function pageOf([area = "clusters", name, tab, part]: string[]) {
       return may("list_fleet_kept") && <KeptPage />;
     case "create":
       return may("create_cluster") && <CreatePage />;
+    case "adopt":
+      return may("propose_adoption") && <AdoptPage />;
     case "operations":
       return may("list_operations") && (name ? <OperationPage id={name} /> : <OperationsPage />);
     case "log":

@@ -28,7 +28,9 @@ export function abilitiesOf(cluster?: Cluster, catalogue?: Catalogue, platforms:
     plugins: engine?.plugins ?? [],
     security: engine?.has_security,
     sharedFolder: engine?.has_repositories && platform?.has_snapshot_folder,
-    moves: platform?.reaches ?? [],
+    moves: cluster?.spec?.outside
+      ? platforms.map(({ name }) => name)
+      : [...(platform?.reaches ?? []), ...(cluster?.has_way_back ? ["outside"] : [])],
     isOnMesos: platform?.kind === "mesos",
   };
 }

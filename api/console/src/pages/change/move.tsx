@@ -6,7 +6,7 @@ import type { ClusterProps } from "../cluster/model";
 import { useAbilities } from "./catalogue";
 import { ChangeForm } from "./change_form";
 
-const platformOf = (cluster: Cluster) => cluster.spec?.platform ?? "mesos";
+const platformOf = (cluster: Cluster) => (cluster.spec?.outside ? "outside" : (cluster.spec?.platform ?? "mesos"));
 
 export function Move({ cluster }: ClusterProps) {
   const others = useAbilities().moves;
@@ -19,7 +19,7 @@ export function Move({ cluster }: ClusterProps) {
       params={{ cluster: cluster.name }}
       cluster={cluster}
       body={body}
-      rehearsable={Boolean(body.platform)}
+      rehearsable={Boolean(body.platform) && body.platform !== "outside"}
       rehearsalLabel={t("Test the networks")}
       action={body.platform ? t("Move to {platform}", { platform: body.platform }) : t("Release the old proxies")}
     >

@@ -27,6 +27,7 @@ import {
   type ClusterProps,
 } from "./model";
 import { Nodes } from "./nodes";
+import { OldNodes } from "./old_nodes";
 
 /** What is wrong is for the conditions to say. */
 function stateSentence(cluster: Cluster): string | undefined {
@@ -179,6 +180,7 @@ export function Overview(props: ClusterProps) {
       )}
       <Following {...props} />
       <KeptData {...props} />
+      <OldNodes {...props} />
       {props.cluster.deleted ? (
         <div class="columns">
           <Summary {...props} />
