@@ -1,7 +1,7 @@
 # On a real Mesos.
 story(real_mesos e2e real_mesos)
 foreach(name operators proxy placement machines fixed_volumes agents static_reservations disk_alone kept_volume red_scale_in
-    rescue secrets)
+    rescue secrets lost_vote)
   story(real_mesos_${name} mesos real_mesos_${name})
 endforeach()
 set_tests_properties(real_mesos_agents_test PROPERTIES TIMEOUT 1500)

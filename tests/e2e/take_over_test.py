@@ -68,8 +68,10 @@ class TakeOver(ClusterStory):
         return done
 
     def move_in(self):
-        print(preview := words(self.do("move", "--platform", "mesos", "--dry-run")))
-        assert "It fits" in preview
+        assert "It fits" in words(self.esaas.run("cluster", "move", self.name, "--platform", "mesos", "--dry-run"))
+        plan = self.esaas.run("campaign", "move", "--platform", "mesos", "--all", "--dry-run")
+        print(plan.stdout)
+        assert self.name in plan.stdout
         assert "or copy its URL" in words(self.copy_into_another())
         operation = self.esaas.json("cluster", "move", self.name, "--platform", "mesos")["operation_id"]
         stopped = []

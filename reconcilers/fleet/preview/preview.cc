@@ -242,7 +242,7 @@ class Previewer {
                                    request_.has_switch_over() || impact_.unknown.contains("data_moved");
     const bool waits = !result_.fit.fits || (result_.data && !result_.data->obstacle.empty());
     if (copies_unmeasured || waits) impact_.unknown.emplace("seconds");
-    impact_.takes = kNodeStarts * turns + copying;
+    impact_.takes = (request_.create().has_origin() ? Duration{} : kNodeStarts * turns) + copying;
     if (!copies_unmeasured) impact_.takes = std::max(impact_.takes, kRequestIsAnswered);
   }
 
