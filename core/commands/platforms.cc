@@ -115,7 +115,10 @@ Result<Events> begin(const state::Cluster& cluster, const std::string& id, const
                     (request.release_proxies() ? ", with all its proxies" : " already"),
                 "", "changes_something");
   }
-  return Events{started(id), platform_changed(cluster, target, !request.release_proxies())};
+  // The proxies of an adopted cluster may be on the target already, and never move outside.
+  const bool proxies_move = target != model::kOutside && target != model::platform_of(cluster.spec());
+  const bool keeps_proxies = !request.release_proxies() && (proxies_move || cluster.keeps_former_proxies());
+  return Events{started(id), platform_changed(cluster, target, keeps_proxies)};
 }
 
 }  // namespace esaas::command

@@ -62,7 +62,8 @@ class TakeOver(ClusterStory):
 
     def copy_into_another(self):
         """After a switch, the copier would overwrite its indices."""
-        self.esaas.run("cluster", "create", "other", "--tenant", "shop", "--version", VERSION, "--nodes", "1", "--mem-mib", "512", "--wait")
+        self.esaas.run("cluster", "create", "other", "--tenant", "shop", "--version", VERSION, "--nodes", "1", "--mem-mib", "512",
+                       "--disk-mib", "1024", "--wait")
         done = self.esaas.run("cluster", "copy", self.name, "other", "--standby", check=False)
         self.esaas.run("cluster", "delete", "other", "--now", "--confirm", "other", "--wait")
         return done
@@ -90,6 +91,7 @@ class TakeOver(ClusterStory):
             if name not in self.old.masters:
                 assert self.writer.failed == 0, "requests fail only in an election"
         self.esaas.run("operation", "wait", operation)
+        assert not self.esaas.cluster(self.name).get("keeps_former_proxies"), "its proxy was on Mesos all along"
         assert set(stopped[-len(self.old.masters):]) == set(self.old.masters), "the votes move last"
 
     def seeds(self):

@@ -30,7 +30,7 @@ def tend(world, _service=None, _dice=None):
     cluster, old = adopted(world), world.old
     statuses = {each["name"]: each["status"] for each in need(world.get(f"/v1/clusters/{cluster['name']}/old-nodes"))["items"]}
     for name, status in statuses.items():
-        if status == "safe_to_stop" and name in old.processes:
+        if status in ("safe_to_stop", "returned") and name in old.processes:
             world.journal.note(f"  the owner stops {name}")
             return old.stop(name)
         if status == "stopped" and name not in old.processes:
