@@ -229,9 +229,10 @@ Events specification_back(const state::Cluster& cluster, const model::ClusterSpe
     events.push_back(keystore_changed(cluster, before.keystore()));
   if (now.security() != before.security())
     events.emplace_back().mutable_security_changed()->set_enabled(before.security());
+  const bool keeps_proxies = now.platform() != before.platform() || cluster.keeps_former_proxies();
   if (now.platform() != before.platform() || (now.outside() && !before.outside()))
-    events.push_back(platform_changed(cluster, model::platform_of(before), true));
-  if (before.outside() && !now.outside()) events.push_back(platform_changed(cluster, model::kOutside, true));
+    events.push_back(platform_changed(cluster, model::platform_of(before), keeps_proxies));
+  if (before.outside() && !now.outside()) events.push_back(platform_changed(cluster, model::kOutside, keeps_proxies));
   if (now.access().SerializeAsString() != before.access().SerializeAsString()) {
     event::ProxyAccessChanged& payload = *events.emplace_back().mutable_proxy_access_changed();
     *payload.mutable_before() = now.access();
