@@ -142,7 +142,7 @@ void Controller::set_aside_hung(Time now) {
     event.mutable_hold_began()->set_why(
         "The controller hung while it planned this cluster, and leaves its nodes as they are. Please report this "
         "fault. "
-        "When its cause is gone: esaas cluster reinstate " +
+        "When its cause is gone: esaas cluster resume --planning " +
         name);
     journal_.append(name, {std::move(event)}, event::ACTOR_KIND_CONTROLLER, journal_.cause_of(name), now);
     append_timers(name, {}, now);

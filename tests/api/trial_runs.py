@@ -24,18 +24,18 @@ NOT_RUN = {"serve": "never ends", "gateway": "never ends",
 OWN_FORMAT = {"completion", "bill show --html", "cluster show --ca", "usage --export", "cluster search --request", "campaign wait --ready"}
 # Flags that act only in a situation that these runs do not have.
 UNSEEN = {"top --once": "at a terminal", "operation list --limit": "with several finished operations",
-          "cluster import --disk-mib": "in an export whose apps have no disks",
+          "cluster adopt --marathon --disk-mib": "in an export whose apps have no disks",
           "log replay --what-if --from": "in a log with a running cluster",
           **{f"{words} --timeout": "while it has to wait" for words in ("operation wait", "campaign wait", "campaign wait --ready", "agent wait")}}
 # By "COMMAND NAME", by name, or by type.
 VALUES = {"TEXT": "other", "NUMBER": "4", "DURATION": "7h", "SIZE": "3GiB", "CPU": "0.7", "cluster": "search", "tenant": "shop", "group": "data",
           "operation": "op-10", "--data-dir": "data", "--backups": "backups", "--file": "empty.json", "file": "empty.json", "--from": "3", "--to": "4",
           "--password-file": "token", "--label": "a=b", "labels": "a=b", "--confirm": "search", "--limit": "1", "keys": "a.b=token",
-          "--version": "2.4.6", "cluster import --name": "absent", "--only": "rooms", "settings": "a.b=c", "indices": "logs", "request": "empty.json", "windows": "daily 02:00-04:00", "files": "events",
-          "cluster import file": str(TESTS / "marathon/data/apps-1.5.json"), "apply --file": "cluster.yaml", "person create --role": "viewer:shop",
+          "--version": "2.4.6", "cluster adopt --marathon --name": "absent", "--only": "rooms", "settings": "a.b=c", "indices": "logs", "request": "empty.json", "windows": "daily 02:00-04:00", "files": "events",
+          "cluster adopt --marathon file": str(TESTS / "marathon/data/apps-1.5.json"), "apply --file": "cluster.yaml", "person create --role": "viewer:shop",
           "person set --role": "viewer:shop", "backup restore --data-dir": "new", "log import --data-dir": "new", "log verify --proof file": "proof"}
 # What a command needs beyond what its help calls required.
-MORE = {"cluster companion set": "--kind", "autoscale set": "--min --max", "cluster import": "--tenant --version --only",
+MORE = {"cluster companion set": "--kind", "autoscale set": "--min --max", "cluster adopt --marathon": "--tenant --version --only",
         "cluster group set": "--count", "cluster configure": "settings",
         "apply": "--yes", "cluster edit": "--yes", "alert silence": "--cluster", "alert silence --off": "--cluster", "person set": "--full-name",
         "tenant quota set": "--limit-mem-mib", "cluster index set": "--refresh-interval",

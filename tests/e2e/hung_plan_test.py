@@ -42,7 +42,7 @@ def main():
         esaas.run("cluster", "suspend", "hung", check=False)  # the answer may be lost with the process
         esaas.wait("the watchdog names the cluster", lambda: "controller_stuck" in (esaas.root / "esaas.log").read_text())
         esaas.wait("it is set aside", lambda: "planning_hung" in esaas.run("cluster", "show", "hung", check=False).stdout)
-        says(esaas.run("why", "cluster", "hung").stdout, "esaas cluster reinstate hung")
+        says(esaas.run("why", "cluster", "hung").stdout, "esaas cluster resume --planning hung")
         assert hung.count("orders") == 3, "its node runs on"
         hung.report("a cluster whose plan hangs is set aside")
 

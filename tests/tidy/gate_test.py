@@ -79,6 +79,7 @@ EFFECTS = [
         "reconcilers/clusters/following/stale_receipts.cc": (1, "an ElasticsearchRequestIntended"),
         HOST + "copy_work.cc": (1, "only compares a method"),
         "reconcilers/clusters/operations/side_snapshots.cc": (1, "an ElasticsearchRequestIntended"),
+        "reconcilers/clusters/operations/side_users.cc": (1, "an ElasticsearchRequestIntended"),
         "reconcilers/clusters/policies/lifecycle_deletions.cc": (1, "an ElasticsearchRequestIntended"),
         "reconcilers/clusters/policies/policy_snapshots.cc": (1, "an ElasticsearchRequestIntended"),
         "reconcilers/nodes/proxies/grants.cc": (1, "an ElasticsearchRequestIntended"),

@@ -45,7 +45,7 @@ void add_obstacles(HoldClasses& classes) {
       traits_of(ConditionType::kNodeFails).remedy);
   add({kWaitsForMesosAnswer, kReleaseIsRefused, kLedgerDiffers},
       {"A platform administrator has to compare the ledger with what the platform holds and allows.",
-       "esaas ledger --cluster {cluster}"});
+       "esaas capacity --ledger --cluster {cluster}"});
   add({kVersionInTheCatalogue, kCompanionCanBeLaunched, kAddressIsReachable},
       {"A platform administrator has to correct the configuration."});
   add({kTooFewNodesForReplicas, kWritesLackCopies}, {"Lower the replicas of those indices, or keep more nodes."});

@@ -160,7 +160,7 @@ TEST_F(SetAsideTest, AClusterThatHungStaysAsideOverRestartsUntilItIsReinstated) 
   now_ += std::chrono::hours{1};
   start_anew();
   offer_twice();
-  EXPECT_THAT(why(rule::kPlanningHung), HasSubstr("esaas cluster reinstate search"));
+  EXPECT_THAT(why(rule::kPlanningHung), HasSubstr("esaas cluster resume --planning search"));
   EXPECT_FALSE(is_placed("search"));
   EXPECT_TRUE(is_placed("other"));
   ASSERT_TRUE(submit(command::ReinstateCluster{"search"}).has_value());
