@@ -114,6 +114,7 @@ esaas_unit_test(api_test SHARDS 3)
 
 # What the README and the manual tell people to type, and what users' programs rely on.
 esaas_add_test(manual_test manual ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/api/manual_test.py $<TARGET_FILE:esaas>)
+esaas_add_test(reference_test manual ${Python3_EXECUTABLE} -B ${PROJECT_SOURCE_DIR}/.ci/reference.py $<TARGET_FILE:esaas> --check)
 esaas_add_test(terminal_test manual ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/api/terminal_test.py $<TARGET_FILE:esaas>
                $<TARGET_FILE:shifted_clock>)
 esaas_add_test(messages_test manual ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/api/messages_test.py)

@@ -15,7 +15,8 @@ class KeystoreChanged;
 
 namespace esaas::state {
 
-/// The name of the policy run in which the nodes reload them, and of its holds. Its subject is the `files_seq`.
+// The name of the policy run in which the nodes reload them, and of its holds. Its subject is the `files_seq`.
+/// Rule: Nodes have not fetched changed files or keystore values. If that lasts, read their logs, or restart them.
 inline constexpr std::string_view kPolicyNodeFiles = "policy_node_files";
 /// Purposes of requests.
 inline constexpr std::string_view kOfferNodeFiles = "policy_node_files_offer";

@@ -17,6 +17,8 @@
 
 namespace esaas::state {
 
+/// Rule: A campaign or a renewal waits for the end of a [freeze](calendar.md). `esaas campaign override` passes it in
+/// an emergency.
 inline constexpr std::string_view kFrozen = "frozen";
 inline constexpr std::string_view kWaitsForWindow = rule::kWaitsForWindow;
 

@@ -9,7 +9,7 @@ from pathlib import Path
 import command_tree
 
 TOP = Path(__file__).resolve().parents[2]
-PAGES = [TOP / "README.md", *sorted((TOP / "api/manual").glob("*.md"))]
+PAGES = [TOP / "README.md", *sorted((TOP / "api/manual").glob("*.md")), TOP / "api/manual/reference/rules.md"]
 ESAAS = sys.argv.pop()
 OF_ALL = {"-o", "--output", "--at", "--server", "--token-file", "--ca-file", "--help", "--help-all", "--version"}
 
@@ -22,6 +22,11 @@ def commands_of(text):
             found = re.search(r"(?:^\s*(?:\$ |sudo )?|/|\$\()esaas ([^)]+)", part)
             if found:
                 yield found[1].replace("<", " ").replace(">", " ")
+
+
+def anchors_of(page):
+    headings = re.findall(r"^#+ (.*)", page.read_text(encoding="utf-8"), re.MULTILINE)
+    return {re.sub(r"[^\w -]", "", heading.lower()).replace(" ", "-") for heading in headings}
 
 
 class Manual(unittest.TestCase):
@@ -57,9 +62,13 @@ class Manual(unittest.TestCase):
             self.assertEqual(re.findall(f"`({earlier})[ `]", page.read_text(encoding="utf-8")), [], page.name)
 
     def test_links_lead_somewhere(self):
-        for page in PAGES:
-            for link in re.findall(r"\]\(([^)#:]+)\)", page.read_text(encoding="utf-8")):
-                self.assertTrue((page.parent / link).exists(), f"{page.name}: {link}")
+        folders = [TOP / name for name in ("core", "reconcilers", "store", "api", "tests", "bench")]
+        for page in [TOP / "README.md", *(page for folder in folders for page in folder.rglob("*.md") if "node_modules" not in page.parts)]:
+            for link, anchor in re.findall(r"\]\(([^)#: ]*)(?:#([^)]+))?\)", page.read_text(encoding="utf-8")):
+                with self.subTest(page=str(page.relative_to(TOP)), link=link, anchor=anchor):
+                    target = page.parent / link if link else page
+                    self.assertTrue(target.exists())
+                    self.assertTrue(not anchor or anchor in anchors_of(target))
 
 
 if __name__ == "__main__":

@@ -185,7 +185,7 @@ std::set<std::string> all_rules() {
 }
 
 TEST(Manual, ExplainsEachRuleAndWhetherItCanBeOverridden) {
-  std::ifstream page(test::source_dir() + "/api/manual/operate.md");
+  std::ifstream page(test::source_dir() + "/api/manual/reference/rules.md");
   ASSERT_TRUE(page);
   std::set<std::string> explained;
   for (std::string line; std::getline(page, line);) {

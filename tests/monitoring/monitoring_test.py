@@ -38,7 +38,7 @@ def expect_documented(expressions):
 def expect_known_types(text):
     """A misspelt type would silence a rule for ever."""
     table = re.findall(r'\{k\w+, "(\w+)", k(\w+),', (TOP / "reconcilers/fleet/reports/condition.cc").read_text())
-    rows = re.findall(r"^\| `(\w+)` \| (critical|warning|info) \|", (TOP / "api/manual/conditions.md").read_text(), re.MULTILINE)
+    rows = re.findall(r"^\| `(\w+)` \| (critical|warning|info) \|", (TOP / "api/manual/reference/conditions.md").read_text(), re.MULTILINE)
     assert rows == [(name, severity.lower()) for name, severity in table], "conditions.md differs from condition.cc"
     used = {name for names in re.findall(r'type[=!~]+"([^"]+)"', text) for name in names.split("|")}
     assert used and used <= dict(table).keys(), f"no such type: {used - dict(table).keys()}"

@@ -21,10 +21,13 @@
 
 namespace esaas::reconcile {
 
-/// Rules of holds.
+// Rules of holds.
+/// Rule: Indices have fewer replicas than the policy requires. With `--correct` they are raised.
 inline constexpr std::string_view kPolicyReplicasMin = "policy_replicas_min";
+/// Rule: The engine differs from the [declared content](logs.md#declared-content). Use `esaas cluster content repair`.
 inline constexpr std::string_view kPolicyContentDrift = "policy_content_drift";
-/// The name of its runs too (policy_shards.h).
+// The name of its runs too (policy_shards.h).
+/// Rule: A node has more shards than the policy allows.
 inline constexpr std::string_view kPolicyShardsPerNodeMax = "policy_shards_per_node_max";
 
 /// Those that hold for the cluster; null: there are none. `tenant` may be null.

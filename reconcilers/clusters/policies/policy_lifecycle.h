@@ -8,7 +8,9 @@
 
 namespace esaas::reconcile {
 
-/// The rule of its holds, and how the purposes of its requests begin.
+// The rule of its holds, and how the purposes of its requests begin.
+/// Rule: A step of a [lifecycle rule](logs.md#lifecycle-rules) failed or cannot be taken. The sentence names the index
+/// and the cause.
 inline constexpr std::string_view kPolicyLifecycle = "policy_lifecycle";
 
 void keep_lifecycle(const View& view, Draft& draft);

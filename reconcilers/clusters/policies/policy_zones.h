@@ -12,6 +12,7 @@
 
 namespace esaas::reconcile {
 
+/// Rule: The engine refused to turn zone awareness off for a drain, or on again after it.
 inline constexpr std::string_view kPolicyZoneAwareness = "policy_zone_awareness";
 
 bool drains_among_zones(const state::Cluster& cluster);

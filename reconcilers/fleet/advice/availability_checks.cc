@@ -145,13 +145,21 @@ void snapshot_failed(Exam& exam) {
 
 std::vector<Check> availability_checks() {
   return {
+      /// From: red for 5 minutes.
       {"cluster_red", "The cluster stays red", kSettled, cluster_red},
+      /// From: no answer for 5 minutes.
       {"cluster_silent", "The cluster does not answer", kSettled, cluster_silent},
+      /// From: 3 failures in a row.
       {"crash_loop", "A node keeps failing", 0, crash_loop},
+      /// From: fewer than 3 master-eligible nodes. Repair: scale.
       {"few_masters", "Losing one master stops the cluster", 0, few_masters},
+      /// From: nodes in several zones, half of the masters in one.
       {"masters_in_one_zone", "One zone decides the quorum", kSettled, masters_in_one_zone},
+      /// From: exactly 1 proxy. Repair: 2 proxies.
       {"single_proxy", "The cluster has one proxy", 0, single_proxy},
+      /// From: no schedule after a day. Repair: daily snapshots, if there is a repository.
       {"no_snapshots", "No snapshots are scheduled", 0, no_snapshots},
+      /// From: the newest run failed.
       {"snapshot_failed", "The last scheduled snapshot failed", 0, snapshot_failed},
   };
 }

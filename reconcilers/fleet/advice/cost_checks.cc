@@ -94,10 +94,15 @@ void over_budget(Exam& exam) {
 
 std::vector<Check> cost_checks() {
   return {
+      /// From: 80% unused at the week's peak, from 2 cores. Repair: half the CPU.
       {"cpu_oversized", "Reserved CPU is unused", kSettled, cpu_oversized},
+      /// From: 80% unused all week, from 20 GiB. Repair: half the disk.
       {"volumes_oversized", "Volumes are mostly empty", kAllNodes | kSettled, volumes_oversized},
+      /// From: no search and no write for a week. Repair: suspend.
       {"cluster_idle", "Nobody uses the cluster", kSettled, cluster_idle},
+      /// From: 30 days old, 1 GiB, no search or write for a week. Repair: close them.
       {"idle_indices", "Old indices are not used", kNodes | kStats | kShards | kRates, idle_indices},
+      /// From: its monthly cost reaches the tenant's budget.
       {"over_budget", "The cluster alone uses up the budget", 0, over_budget},
   };
 }

@@ -47,7 +47,7 @@ void disk_watermark(Exam& exam) {
         .show = as_percent,
         .cause = "A file system of group {0} is {1} full, above the watermark at which its node gets no more shards.",
         .remedy =
-            "Delete data, add nodes, or give them larger disks with `esaas cluster resize`. If volumes share their "
+            "Delete data, add nodes, or give them larger disks with `esaas cluster group set`. If volumes share their "
             "disk, free space on the agent."};
     double worst = 0;
     bool is_own_data = false;
@@ -149,13 +149,21 @@ void translog_large(Exam& exam) {
 
 std::vector<Check> disk_checks() {
   return {
+      /// From: 80% of `disk_mib`; critical from 90%. Repair: larger volumes.
       {"volume_full", "A volume is nearly full", kNodes, volume_full},
+      /// From: that watermark; critical from 95%. Repair: more nodes, if their data fills it.
       {"disk_watermark", "A file system is above the low watermark", kNodes | kSettings, disk_watermark},
+      /// From: daily peaks rose twice and reach 100% in 7 days. Repair: larger volumes.
       {"disk_fills_soon", "Volumes will be full within a week", kSettled, disk_fills_soon},
+      /// From: the others would be 90% full (3 nodes or more). Repair: more nodes.
       {"no_room_for_node_loss", "The data does not fit on one node fewer", kAllNodes | kSettled, no_room_for_node_loss},
+      /// From: `threshold_enabled` is false in the cluster settings. Repair: turn them on.
       {"disk_threshold_off", "Disk watermarks are off", kSettings, disk_threshold_off},
+      /// From: `read_only_allow_delete` is set.
       {"flood_stage_block", "Indices are read-only after a full disk", kIndices, flood_stage_block},
+      /// From: 40% deleted, from 1 GiB.
       {"deleted_documents", "Deleted documents take up space", kStats | kShards, deleted_documents},
+      /// From: 25% of the volume, from 1 GiB. Repair: larger volumes.
       {"translog_large", "Transaction logs are large", kNodes | kSettled, translog_large},
   };
 }

@@ -181,10 +181,15 @@ void allocation_disabled(Exam& exam) {
 
 std::vector<Check> filter_checks() {
   return {
+      /// From: require or include by name, id or address. Repair: remove the filter.
       {"filter_pins_index", "Indices are tied to particular nodes", kIndices, filter_pins_index},
+      /// From: fewer matching nodes than copies. Repair: remove the narrowest filter.
       {"filter_unsatisfiable", "Filters admit too few nodes", kIndices | kAllNodes | kSettled, filter_unsatisfiable},
+      /// From: it excludes a data node that is not leaving. Repair: remove the filter.
       {"cluster_filter", "A cluster filter keeps data nodes empty", kSettings | kAllNodes | kSettled, cluster_filter},
+      /// From: `total_shards_per_node` needs all nodes. Repair: a spare node (one data group).
       {"shards_per_node_tight", "A shard limit leaves no spare node", kIndices | kSettled, shards_per_node_tight},
+      /// From: an index's `allocation.enable` is not all.
       {"allocation_disabled", "Indices forbid allocation", kIndices, allocation_disabled},
   };
 }

@@ -111,12 +111,19 @@ void master_heap_small(Exam& exam) {
 
 std::vector<Check> heap_checks() {
   return {
+      /// From: 85% for nine tenths of 30 minutes; critical from 95%. Repair: more memory.
       {"heap_pressure", "The heap stays full", kSettled, heap_pressure},
+      /// From: 5% of the time; critical from 25%. Repair: more memory.
       {"long_collections", "Garbage collection takes much time", kNodes | kRates | kSettled, long_collections},
+      /// From: 5 trips. Repair: more memory.
       {"breakers_tripped", "Circuit breakers refuse requests", kNodes | kRates | kSettled, breakers_tripped},
+      /// From: 30% of the heap. Repair: limit the cache to 20%.
       {"fielddata_large", "Field data fills the heap", kNodes | kSettled, fielddata_large},
+      /// From: 30% of the heap. Repair: more memory.
       {"segment_memory", "Segments fill the heap", kNodes | kSettled, segment_memory},
+      /// From: 25 per GiB, from 100 shards, where segments use the heap. Repair: more memory.
       {"shards_per_heap", "Too many shards for the heap", kAllNodes | kShards | kSettled, shards_per_heap},
+      /// From: 3,000 indices per GiB. Repair: more memory.
       {"master_heap_small", "Too many indices for the masters' heap", kNodes | kIndices | kSettled, master_heap_small},
   };
 }

@@ -79,11 +79,17 @@ void source_disabled(Exam& exam) {
 
 std::vector<Check> mapping_checks() {
   return {
+      /// From: 90% of the limit (1,000).
       {"field_limit_near", "A mapping nears its field limit", kMappings, field_limit_near},
+      /// From: 100 new fields in an index older than 2 days.
       {"fields_growing", "A mapping keeps growing", kMappings | kRates, fields_growing},
+      /// From: 80% of the limit (50).
       {"nested_limit_near", "A mapping has many nested fields", kMappings, nested_limit_near},
+      /// From: 80% of the limit (20).
       {"mapping_deep", "A mapping is very deep", kMappings, mapping_deep},
+      /// From: `fielddata: true`.
       {"text_fielddata", "Text fields load into the heap", kMappings, text_fielddata},
+      /// From: `_source` is disabled.
       {"source_disabled", "Indices keep no source", kMappings, source_disabled},
   };
 }

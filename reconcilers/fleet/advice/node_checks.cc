@@ -106,13 +106,20 @@ void master_backlog(Exam& exam) {
 
 std::vector<Check> node_checks() {
   return {
+      /// From: 90% for three quarters of an hour. Repair: more CPU.
       {"cpu_saturated", "The reserved CPU is used up", kSettled, cpu_saturated},
+      /// From: 2.5 times its peers, from half a core.
       {"hot_node_cpu", "One node works much harder than its peers", kNodes | kAllNodes | kRates | kSettled,
        hot_node_cpu},
+      /// From: 3 times its peers, from 100 a second.
       {"hot_node_writes", "One node takes most writes", kNodes | kAllNodes | kRates | kSettled, hot_node_writes},
+      /// From: 3 times its peers, from 20 a second.
       {"hot_node_searches", "One node takes most searches", kNodes | kAllNodes | kRates | kSettled, hot_node_searches},
+      /// From: `rebalance.enable` is none. Repair: turn it on.
       {"rebalancing_off", "Rebalancing is off", kSettings, rebalancing_off},
+      /// From: 80%; critical from 95%. Repair: more nodes.
       {"file_descriptors", "A node runs out of file descriptors", kNodes, file_descriptors},
+      /// From: a task has waited for a minute.
       {"master_backlog", "The master is behind", kTasks | kSettled, master_backlog},
   };
 }

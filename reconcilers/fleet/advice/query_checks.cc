@@ -153,16 +153,27 @@ void open_scrolls(Exam& exam) {
 
 std::vector<Check> query_checks() {
   return {
+      /// From: a mean of 500 ms per shard.
       {"slow_queries", "Queries are slow", kStats | kRates, slow_queries},
+      /// From: a mean of 200 ms per shard.
       {"slow_fetches", "Fetching hits is slow", kStats | kRates, slow_fetches},
+      /// From: a mean of 50 ms per document.
       {"slow_indexing", "Indexing is slow", kStats | kRates, slow_indexing},
+      /// From: 3 times the same hour yesterday, from 50 ms.
       {"latency_regressed", "Searches are slower than yesterday", kSettled, latency_regressed},
+      /// From: 10 rejections on a node. Repair: more nodes.
       {"searches_rejected", "Searches are rejected", kNodes | kRates | kSettled, searches_rejected},
+      /// From: 10 rejections on a node. Repair: more nodes.
       {"writes_rejected", "Writes are rejected", kNodes | kRates | kSettled, writes_rejected},
+      /// From: 5% of the time. Repair: more nodes, if the index can spread.
       {"indexing_throttled", "Merges hold up indexing", kStats | kRates, indexing_throttled},
+      /// From: 10% of the time, at an interval below 30s. Repair: refresh every 30s.
       {"refresh_costly", "Refreshes take much time", kStats | kRates, refresh_costly},
+      /// From: an interval of 500ms or less. Repair: refresh every second.
       {"refresh_too_often", "Indices refresh several times a second", kIndices, refresh_too_often},
+      /// From: `max_result_window` of 100,000.
       {"deep_paging", "Very deep pages are allowed", kIndices, deep_paging},
+      /// From: 80% of `search.max_open_scroll_context` (500). Repair: more nodes.
       {"open_scrolls", "Many scrolls are open", kNodes | kSettings, open_scrolls},
   };
 }

@@ -112,12 +112,19 @@ void recovery_throttled(Exam& exam) {
 
 std::vector<Check> replica_checks() {
   return {
+      /// From: with documents, after a day, from 2 data nodes. Repair: 1 replica.
       {"no_replicas", "Indices have no replica", kStats | kSettled, no_replicas},
+      /// From: as many replicas as data nodes; info on one node. Repair: fewer replicas or more nodes.
       {"replicas_exceed_nodes", "More copies than data nodes", kIndices | kSettled, replicas_exceed_nodes},
+      /// From: for an hour, despite enough nodes.
       {"replicas_unassigned", "Replicas stay unassigned", kShards | kSettled, replicas_unassigned},
+      /// From: more than 1 or `replicas_min`, 100 MiB, no search for a week. Repair: fewer replicas.
       {"unused_replicas", "Extra replicas serve no searches", kNodes | kStats | kShards | kRates, unused_replicas},
+      /// From: `delayed_timeout` is 0.
       {"no_allocation_delay", "Replicas are rebuilt at once", kIndices, no_allocation_delay},
+      /// From: `translog.durability` is async.
       {"async_translog", "Acknowledged writes can be lost", kIndices, async_translog},
+      /// From: 10 MiB/s or less. Repair: 40mb.
       {"recovery_throttled", "Recoveries are throttled hard", kSettings, recovery_throttled},
   };
 }

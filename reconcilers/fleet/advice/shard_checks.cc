@@ -113,13 +113,21 @@ void many_segments(Exam& exam) {
 
 std::vector<Check> shard_checks() {
   return {
+      /// From: for 15 minutes.
       {"primaries_unassigned", "Primary shards are unassigned", kShards | kSettled, primaries_unassigned},
+      /// From: 65 GiB, which leaves room for a rollover at 50.
       {"shard_too_large", "Shards are too large", kShards, shard_too_large},
+      /// From: 50% of Lucene's limit; critical from 90%.
       {"shard_document_limit", "A shard nears the document limit", kShards, shard_document_limit},
+      /// From: over 5 primaries, or over 1 among 100 indices; all below 1 GiB after a week.
       {"shards_too_small", "Small indices have many shards", kShards, shards_too_small},
+      /// From: 3 times the others' mean, from 5 GiB.
       {"shards_skewed", "One shard is much larger than the others", kShards, shards_skewed},
+      /// From: 80% of `cluster.max_shards_per_node`; critical at 100%. Repair: more nodes.
       {"shard_limit_near", "The cluster nears its shard limit", kIndices | kSettings, shard_limit_near},
+      /// From: no document after 30 days. Repair: close them.
       {"empty_indices", "Old indices are empty", kShards | kStats, empty_indices},
+      /// From: 60 per shard, no writes.
       {"many_segments", "Finished indices have many segments", kStats | kRates, many_segments},
   };
 }

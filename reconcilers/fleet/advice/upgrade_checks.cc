@@ -86,10 +86,15 @@ void transient_settings(Exam& exam) {
 
 std::vector<Check> upgrade_checks() {
   return {
+      /// From: created by an earlier major version.
       {"old_indices", "Indices are too old for the next major version", kIndices | kSettled, old_indices},
+      /// From: `nGram`, `edgeNGram`, the `standard` filter and others.
       {"removed_analysis", "Analyzers use removed filters", kIndices, removed_analysis},
+      /// From: 2 types.
       {"several_types", "Indices have several mapping types", kMappings, several_types},
+      /// From: `_ttl`, `_timestamp`, `_parent`, `_all`, `boost`.
       {"removed_mapping", "Mappings use removed features", kMappings, removed_mapping},
+      /// From: a transient routing, index or limit setting. Repair: make them persistent.
       {"transient_settings", "Settings will not survive a full restart", kSettings | kSettled, transient_settings},
   };
 }

@@ -11,7 +11,8 @@
 
 namespace esaas::reconcile {
 
-/// The rule by which scheduled snapshots are held while another cluster writes to their repository.
+// The rule by which scheduled snapshots are held while another cluster writes to their repository.
+/// Rule: Another cluster writes to the repository. Register a location of this cluster's own.
 inline constexpr std::string_view kPolicyRepositoryHasOneWriter = "policy_repository_has_one_writer";
 
 /// RepositoriesFound, when Elasticsearch lists others than the state knows.
