@@ -1,5 +1,5 @@
-// Fuzzes everything that reads an answer of Elasticsearch. Each input goes to every parser, so the corpus is the answers
-// that were recorded for the tests of the parsers.
+// Fuzzes everything that reads an answer of Elasticsearch. Each input goes to every parser, so the corpus is the
+// answers that were recorded for the tests of the parsers.
 
 #include <cstddef>
 #include <cstdint>
@@ -7,12 +7,45 @@
 #include <string_view>
 
 #include "core/base/assert.h"
+#include "reconcilers/engines/rest/http_clients.h"
 #include "reconcilers/engines/rest/observation_parser.h"
+#include "reconcilers/engines/rest/progress_parser.h"
 #include "reconcilers/engines/rest/questions_parser.h"
 #include "reconcilers/engines/rest/request_answer.h"
+#include "reconcilers/engines/rest/state_parts.h"
+
+namespace {
+
+void read_progress_and_clients(std::string_view body) {
+  namespace es = esaas::es;
+  static_cast<void>(es::parse_recoveries(body).has_value());
+  static_cast<void>(es::parse_shard_bytes(body).has_value());
+  static_cast<void>(es::parse_restores(body).has_value());
+  static_cast<void>(es::parse_snapshot_progress(body).has_value());
+  static_cast<void>(es::parse_move_refusal(body).size());
+  static_cast<void>(es::parse_write_requests(body).has_value());
+  if (const auto clients = es::parse_http_clients(body, std::chrono::minutes{1}, {}))
+    ESAAS_ASSERT(clients->names.size() <= 10, "too many clients are named");
+}
+
+void read_state_in_parts(std::string_view body) {
+  namespace es = esaas::es;
+  static_cast<void>(es::parse_state_version(body, "search").has_value());
+  static_cast<void>(es::parse_is_not_recovered(body, "search").has_value());
+  const esaas::Result<es::RequestAnswer> answer = es::RequestAnswer{200, std::string(body)};
+  auto parts = es::StateParts::join([&](std::string_view) { return &answer; });
+  if (!parts) return;
+  if (parts->path_of_missing() && !parts->add_missing(answer)) return;
+  esaas::reconcile::Observation observation;
+  static_cast<void>(es::read_cluster_state(parts->state(), "search", observation).has_value());
+}
+
+}  // namespace
 
 extern "C" int fuzz_elasticsearch(const std::uint8_t* data, std::size_t size) {
   const std::string_view body(reinterpret_cast<const char*>(data), size);
+  read_progress_and_clients(body);
+  read_state_in_parts(body);
   esaas::reconcile::Observation observation;
   if (esaas::es::parse_cluster_state(body, "search", observation)) {
     ESAAS_ASSERT(!observation.master.empty() && !observation.nodes.empty(), "a state without a master was taken");

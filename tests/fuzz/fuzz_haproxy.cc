@@ -16,6 +16,10 @@ extern "C" int fuzz_haproxy(const std::uint8_t* data, std::size_t size) {
   if (auto entries = haproxy::parse_entries(answer)) {
     for (auto& [key, value] : *entries) standing.doors.insert_or_assign(key, value);
   }
+  static_cast<void>(haproxy::parse_callers(answer).has_value());
+  static_cast<void>(haproxy::parse_bulks(answer));
+  static_cast<void>(haproxy::parse_queries(answer).size());
+  static_cast<void>(haproxy::parse_searches(answer).size());
   const haproxy::Orders orders{
       .servers = {{.node = "data-0", .backend = "elasticsearch", .address = "127.0.0.11", .port = 31000}},
       .asks_for_users = true,
