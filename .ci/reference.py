@@ -72,7 +72,7 @@ def configuration() -> Iterator[str]:
 
 
 def conditions() -> Iterator[str]:
-    rows = re.findall(COMMENT + r' *\{k\w+, "(\w+)", k(\w+), k\w+,\s*\{"([^"]*)"', read("reconcilers/fleet/reports/condition.cc"))
+    rows = re.findall(COMMENT + r' *\{k\w+, "(\w+)", k(\w+), k\w+,\s*\{(?:"([^"]*)")?', read("reconcilers/fleet/reports/condition.cc"))
     yield "# Types of conditions\n[Conditions](../conditions.md) explains where they are shown.\n\n"
     yield table(("type", "severity", "when", "usual remedy"),
                 ((f"`{name}`", severity.lower(), prose(comment), remedy) for comment, name, severity, remedy in rows))

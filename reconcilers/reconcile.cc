@@ -114,7 +114,7 @@ void reconcile_running(const View& view, Draft& draft) {
   if (view.cluster().has_outside()) {
     if (find_outside_nodes(view, draft) || retire_outside_nodes(view, draft)) return;
     watch_former_nodes(view, draft);
-    if (is_left_alone(view)) return reconcile_watched(view, draft);
+    if (is_left_alone(view) && !policies_hold_settings(view.cluster())) return reconcile_watched(view, draft);
   }
   reconcile_steps(view, draft);
   reconcile_node_set(view, draft);

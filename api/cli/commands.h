@@ -52,6 +52,8 @@ void add_campaign_commands(CLI::App& app, Session& session, Action& action);
 void add_calendar_commands(CLI::App& app, Session& session, Action& action);
 void add_versions_command(CLI::App& app, const Session& session, Action& action);
 void add_platforms_command(CLI::App& app, const Session& session, Action& action);
+/// Prints on standard error what still stands in the way of a watched cluster's move.
+void warn_of_obstacles(const Session& session, const boost::json::object& cluster);
 void add_adopt_commands(CLI::App& cluster, const Session& session, Action& action);
 void add_platform_move(CLI::App& cluster, const Session& session, Action& action);
 /// Below `esaas cluster`.

@@ -1,6 +1,7 @@
 #include "api/cli/spellings.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <array>
@@ -318,7 +319,8 @@ void parse_words(CLI::App& app, const Words& words) {
 
 std::string released_spellings() {
   std::string text;
-  for (const auto& [released, today] : kMoves) text += fmt::format("  {:<32}{}\n", released, today);
+  for (const auto& [released, today] : kMoves)
+    text += fmt::format("  {:<32}{}\n", released, fmt::join(respelt(path_from(released)), " "));
   return text;
 }
 

@@ -79,7 +79,7 @@ bool is_owners_part_of_security(const std::string& key) {
   static const re2::RE2 kOpen(
       R"(plugins\.security\.((audit|restapi)\..+|(nodes_dn|authcz\.admin_dn)\.[1-9]\d*|cache\.ttl_minutes|)"
       R"(unsupported\.restapi\.allow_securityconfig_modification)|)"
-      R"(xpack\.security\.(audit|authc\.(realms|token|api_key))\..+)");
+      R"(xpack\.security\.(audit|authc\.(realms|reserved_realm|token|api_key))\..+)");
   static const re2::RE2 kOurRealms(R"(\.realms\.(file|native|esaas_\w*)\.)");
   return re2::RE2::FullMatch(key, kOpen) && !re2::RE2::PartialMatch(key, kOurRealms);
 }

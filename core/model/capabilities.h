@@ -107,6 +107,7 @@ inline constexpr Engines kAddIndexBlock{since({7, 9}), kAllVersions};
 /// A close waits for writes in flight. Before, one could be acknowledged that only a primary has, and be lost when the
 /// index opens from a replica.
 inline constexpr Engines kCloseAfterWrites{since({6, 7}), kAllVersions};
+inline constexpr Engines kMoveClosedIndices{since({7, 2}), kAllVersions};
 inline constexpr Engines kHiddenIndices{since({7, 7}), kAllVersions};
 inline constexpr Engines kWriteAliases{since({6, 4}), kAllVersions};
 inline constexpr Engines kPipelines{since({5}), kAllVersions};

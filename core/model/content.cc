@@ -1,6 +1,7 @@
 #include "core/model/content.h"
 
 #include <algorithm>
+#include <array>
 #include <tuple>
 
 #include "core/base/proto_json.h"
@@ -24,6 +25,18 @@ std::string title_of(const ContentItem& item) { return name_of(item.kind()) + " 
 const ContentItem* find_item(const ContentItems& items, const ContentItem& like) {
   const auto found = std::ranges::find(items, order_of(like), order_of);
   return found == items.end() ? nullptr : &*found;
+}
+
+std::optional<std::string_view> file_at(std::string_view path) {
+  constexpr std::string_view kFolder = "analysis/";
+  // Also in launch/node_files.cc. No file of an engine's own configuration has such an ending.
+  constexpr std::array<std::string_view, 5> kLinkedAtTheTop{".txt", ".dic", ".dict", ".csv", ".syn"};
+  if (path.starts_with(kFolder)) {
+    path.remove_prefix(kFolder.size());
+  } else if (std::ranges::none_of(kLinkedAtTheTop, [&](std::string_view ending) { return path.ends_with(ending); })) {
+    return std::nullopt;
+  }
+  return path.contains('/') ? std::nullopt : std::optional(path);
 }
 
 ContentItems files_in(const ContentItems& items) {

@@ -3,7 +3,9 @@
 
 #include <boost/json/value.hpp>
 
+#include <optional>
 #include <string>
+#include <string_view>
 
 #include "core/model/model.pb.h"
 
@@ -28,6 +30,9 @@ inline bool is_file(const ContentItem& item) { return item.kind() == CONTENT_KIN
 inline bool is_query(const ContentItem& item) { return item.kind() == CONTENT_KIND_QUERY; }
 /// It is put and read through the engine's API.
 inline bool is_in_engine(const ContentItem& item) { return !is_file(item) && !is_query(item); }
+/// The name of the declared file that nodes find at this path of their configuration. Nothing: none can be there.
+std::optional<std::string_view> file_at(std::string_view path);
+
 ContentItems files_in(const ContentItems& items);
 /// The files among `others` are added, or replace those of their names.
 ContentItems with_files_of(ContentItems items, const ContentItems& others);

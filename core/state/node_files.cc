@@ -6,6 +6,7 @@
 #include "core/model/capabilities.h"
 #include "core/model/content.h"
 #include "core/state/launch_inputs.h"
+#include "core/state/outside.h"
 
 namespace esaas::state {
 
@@ -25,7 +26,7 @@ bool can_fetch_files(const model::ClusterSpec& spec, const model::LaunchInputs& 
 }
 
 std::optional<std::string> outcome_of_reload(const Cluster& cluster) {
-  if (!cluster.has_files_seq()) return std::string();
+  if (!cluster.has_files_seq() || is_watched(cluster)) return std::string();
   const auto run = std::ranges::find(cluster.policy_runs(), kPolicyNodeFiles, &PolicyRun::policy);
   if (run == cluster.policy_runs().end() || !run->finished() || run->subject() != std::to_string(cluster.files_seq()))
     return std::nullopt;

@@ -10,6 +10,7 @@ namespace esaas::api {
 namespace {
 
 using testing::AllOf;
+using testing::ElementsAre;
 using testing::HasSubstr;
 
 TEST(AdoptionRoutes, AProposalHasTheRealNodesAndWhatStandsInTheirWay) {
@@ -25,7 +26,7 @@ TEST(AdoptionRoutes, AProposalHasTheRealNodesAndWhatStandsInTheirWay) {
       .sizes = R"({"nodes":{"a":{"indices":{"store":{"size_in_bytes":10737418240}}}}})",
       .settings = R"({"persistent":{"indices.recovery.max_bytes_per_sec":"10mb"}})",
       .repositories = R"({"nightly":{"type":"fs"}})",
-      .analysis = R"({"books":{"settings":{"index.analysis.filter.words.synonyms_path":"synonyms.txt"}}})",
+      .indices = R"({"books":{"settings":{"index.analysis.filter.words.synonyms_path":"synonyms.txt"}}})",
       .silent_nodes = {"data-1"}};
   const auto proposal = api.connect()->request("GET", "/v1/adoption?from=http://10.0.0.5:9200&tenant=shop").json();
   const auto& group = array_at(proposal, {"spec", "node_groups"}).at(0);
@@ -38,6 +39,57 @@ TEST(AdoptionRoutes, AProposalHasTheRealNodesAndWhatStandsInTheirWay) {
                                                       HasSubstr("nightly"), HasSubstr("10.0.0.5:9200")));
   EXPECT_THAT(text_at(proposal, {"notes"}), HasSubstr("gateway.expected_nodes"));
   EXPECT_EQ(number_at(proposal, {"seconds"}), 120 + 1024);
+}
+
+reconcile::OutsideAnswers one_node(const std::string& version) {
+  return {.root = R"({"cluster_name":"old"})",
+          .nodes = R"({"cluster_name":"old","nodes":{"a":{"name":"es1","roles":["data","master"],"version":")" +
+                   version +
+                   R"(","settings":{"node.name":"es1"},"transport_address":"10.0.0.5:9300",
+                   "http":{"publish_address":"10.0.0.5:9200"}}}})"};
+}
+
+std::vector<std::string> obstacles_of(const reconcile::OutsideAnswers& answers,
+                                      const model::ClusterSpec& declared = {}) {
+  es::Catalogue catalogue;
+  for (const char* version : {"6.8.23", "7.17.28"}) catalogue.artifacts[version];
+  return reconcile::propose_adoption(answers, {.url = "http://10.0.0.5:9200"}, catalogue, declared).value().obstacles;
+}
+
+TEST(Adoption, FilesOfTemplatesAreObstaclesUntilTheyAreDeclared) {
+  auto answers = one_node("7.17.28");
+  answers.templates = R"({"old":{"settings":{"index":{"analysis":{"filter":{"f":{"stopwords_path":"stop.txt"}}}}}}})";
+  answers.index_templates = R"({"index_templates":[{"name":"daily","index_template":{"template":{"settings":
+      {"index":{"analysis":{"filter":{"f":{"synonyms_path":"analysis/words"}}},"routing_path":"host"}}}}}]})";
+  answers.indices = R"({"books":{"settings":{"index.analysis.filter.f.rules_path":"/etc/rules.txt"}}})";
+  EXPECT_THAT(obstacles_of(answers), ElementsAre(HasSubstr("lack: analysis/words, stop.txt."),
+                                                 HasSubstr("cannot have these files: /etc/rules.txt.")));
+  model::ClusterSpec declared;
+  for (const char* name : {"stop.txt", "words", "rules.txt"}) {
+    model::ContentItem& file = *declared.mutable_content()->add_items();
+    file.set_kind(model::CONTENT_KIND_FILE);
+    file.set_name(name);
+  }
+  EXPECT_THAT(obstacles_of(answers, declared), ElementsAre(HasSubstr("/etc/rules.txt")));
+}
+
+TEST(Adoption, FiltersThatNewNodesCannotMeetAreObstacles) {
+  auto answers = one_node("7.17.28");
+  answers.indices = R"({"pinned":{"settings":{"index.routing.allocation.require._name":"es1"}},
+      "zoned":{"settings":{"index.routing.allocation.require.zone":"z1"}},
+      "free":{"settings":{"index.routing.allocation.require._name":"","index.routing.allocation.exclude._ip":"10.0.0.9",
+                          "index.routing.allocation.include._tier_preference":"data_content"}}})";
+  answers.settings = R"({"transient":{"cluster.routing.allocation.include._ip":"10.0.0.5"}})";
+  EXPECT_THAT(obstacles_of(answers),
+              ElementsAre(HasSubstr("nodes: _cluster/settings, pinned."), HasSubstr("zone: zoned.")));
+}
+
+TEST(Adoption, ClosedIndicesAreObstaclesOnlyWhereTheyDoNotMove) {
+  for (const auto& [version, count] : {std::pair{"6.8.23", 1U}, {"7.17.28", 0U}}) {
+    auto answers = one_node(version);
+    answers.closed_indices = R"({"archive":{}})";
+    EXPECT_EQ(obstacles_of(answers).size(), count) << version;
+  }
 }
 
 TEST(AdoptionRoutes, AnOldNodeIsDisabledOnlyOnceItHasLeft) {

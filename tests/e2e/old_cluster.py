@@ -59,7 +59,8 @@ class OldCluster:
         if user:
             subprocess.run(["chown", "-R", "nobody", folder, self.home], check=True)
         heap = f"-Xms{self.heap_mib}m -Xmx{self.heap_mib}m" + " -XX:TieredStopAtLevel=1" * (self.heap_mib <= 256)
-        environment = {"PATH": os.environ["PATH"], "JAVA_HOME": java_home(self.version), "ES_PATH_CONF": str(folder / "config"), "ES_JAVA_OPTS": heap}
+        environment = {"PATH": os.environ["PATH"], "ES_PATH_CONF": str(folder / "config"), "ES_JAVA_OPTS": heap,
+                       **dict.fromkeys(("JAVA_HOME", "ES_JAVA_HOME"), java_home(self.version))}
         command = [self.home / "bin/elasticsearch"]
         if self.version.startswith("2."):
             command.append(f"-Des.path.conf={folder}/config")

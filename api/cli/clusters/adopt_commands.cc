@@ -129,6 +129,18 @@ void add_old_node_commands(CLI::App& cluster, const Session& session, Action& ac
 
 }  // namespace
 
+void warn_of_obstacles(const Session& session, const json::object& cluster) {
+  const auto proposal =
+      session.get(with_query("/v1/adoption", {{"from", text_at(cluster, {"outside", "origin", "url"})},
+                                              {"tenant", text_at(cluster, {"tenant"})}}));
+  if (!proposal) {
+    std::cerr << session.prose("esaas: obstacles are not known: " + proposal.error().detail);
+    return;
+  }
+  for (const json::value& obstacle : array_at(*proposal, {"obstacles"}))
+    std::cerr << session.prose("esaas: obstacle: " + text_at(obstacle));
+}
+
 void add_adopt_commands(CLI::App& cluster, const Session& session, Action& action) {
   const auto options = std::make_shared<AdoptOptions>();
   auto* command =

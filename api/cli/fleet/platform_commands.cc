@@ -54,6 +54,7 @@ void add_platform_move(CLI::App& cluster, const Session& session, Action& action
       const auto now = session.get(cluster_path(options->cluster));
       if (!now) return print_error(now.error());
       const std::string from = is_true(*now, {"spec", "outside"}) ? "outside" : text_at(*now, {"spec", "platform"});
+      if (from == "outside" && !options->platform.empty()) warn_of_obstacles(session, *now);
       if (!options->platform.empty())
         options->change.told = "platform " + (from.empty() ? "" : "from " + from + " ") + "to " + options->platform;
       return run_rehearsed_change(session, options->change, options->rehearse, "POST",

@@ -13,6 +13,7 @@
 #include "core/state/proxies.h"
 #include "reconcilers/before7/recovery_guard.h"
 #include "reconcilers/before7/write_stop.h"
+#include "reconcilers/clusters/policies/policies.h"
 #include "reconcilers/nodes/outside/way_back.h"
 #include "reconcilers/nodes/proxies/servers.h"
 #include "reconcilers/nodes/restarts/plugins.h"
@@ -48,6 +49,7 @@ bool settings_are_in_force(const View& view) {
   if (state::excludes_for_a_while(cluster)) return false;
   if (!cluster.allocation_intended().empty() || !cluster.allocation_applied().empty()) return false;
   if (!cluster.voting_exclusions_intended().empty() || !cluster.voting_exclusions_applied().empty()) return false;
+  if (state::is_watched(cluster) && policies_hold_settings(cluster)) return false;
   if (keeps_voting_configuration(view) || needs_no_stored_quorum(view)) return true;
   if (state::is_watched(cluster)) return !owes_quorum(view);
   return cluster.minimum_master_nodes_intended() > 0 &&

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <chrono>
 
+#include "core/state/outside.h"
 #include "reconcilers/clusters/policies/policy_lifecycle.h"
 #include "reconcilers/clusters/policies/policy_runs.h"
 #include "reconcilers/clusters/policies/policy_shards.h"
@@ -82,8 +83,15 @@ void report_drift(const View& view, Draft& draft) {
 }  // namespace
 
 const model::Policies* effective_policies(const state::Cluster& cluster, const state::Tenant* tenant) {
+  if (state::is_watched(cluster)) return nullptr;
   if (cluster.spec().has_policies()) return &cluster.spec().policies();
   return tenant != nullptr && tenant->has_policies() ? &tenant->policies() : nullptr;
+}
+
+bool policies_hold_settings(const state::Cluster& cluster) {
+  return std::ranges::any_of(cluster.policy_runs(), [](const state::PolicyRun& run) {
+    return !run.finished() && (run.policy() == kPolicyZoneAwareness || run.policy() == kPolicyShardsPerNodeMax);
+  });
 }
 
 bool has_policies(const state::Cluster& cluster, const state::Tenant* tenant) {

@@ -33,6 +33,9 @@ inline constexpr std::string_view kPolicyShardsPerNodeMax = "policy_shards_per_n
 /// Those that hold for the cluster; null: there are none. `tenant` may be null.
 const model::Policies* effective_policies(const state::Cluster& cluster, const state::Tenant* tenant);
 
+/// A policy has changed a setting of the engine, and has yet to put it back.
+bool policies_hold_settings(const state::Cluster& cluster);
+
 /// Something is to be kept true, or is still under way because it was.
 bool has_policies(const state::Cluster& cluster, const state::Tenant* tenant);
 

@@ -9,6 +9,7 @@
 #include "core/events/event.pb.h"
 #include "core/model/content.h"
 #include "core/state/node_files.h"
+#include "core/state/outside.h"
 #include "reconcilers/clusters/policies/policy_runs.h"
 #include "reconcilers/engines/rest/parcels.h"
 #include "reconcilers/plan/requests/policy_requests.h"
@@ -54,7 +55,7 @@ std::optional<std::vector<std::string>> nodes_behind(const View& view, const es:
   const state::Cluster& cluster = view.cluster();
   std::vector<std::string> behind;
   for (const state::Node& node : cluster.nodes()) {
-    if (view.is_companion(node) || !may_run(node)) continue;
+    if (view.is_companion(node) || !may_run(node) || state::is_outside(node)) continue;
     const model::LaunchInputs& inputs = node.task().inputs();
     if (!state::can_fetch_files(cluster.spec(), inputs)) return std::nullopt;
     if (state::has_node_files(cluster.spec()) && inputs.files_seq() < cluster.files_seq() &&
@@ -110,7 +111,11 @@ void end_reload(const View& view, Draft& draft, const state::PolicyRun& run, con
     return request.purpose() == state::kReloadNodeFiles && request.intended_at_us() >= run.began_at_us();
   });
   finish_run(draft, run, refused == requests.end() ? "" : refused->why());
-  for (es::SettingRequest& request : es::tidying_requests(view.cluster(), parcels))
+  std::vector<es::SettingRequest> requests_after = es::tidying_requests(view.cluster(), parcels);
+  // The engine may have given up on shards that lacked a file.
+  if (view.fresh()->health.unassigned_shards() > 0)
+    requests_after.push_back({"POST", "/_cluster/reroute?retry_failed=true&filter_path=acknowledged", {}});
+  for (es::SettingRequest& request : requests_after)
     draft.act(action::kAskElasticsearch, intent_of(wanted_of(state::kTidyNodeFiles, request.path, request)));
 }
 

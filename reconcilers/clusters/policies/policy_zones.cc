@@ -9,6 +9,7 @@
 #include "core/events/event.pb.h"
 #include "core/model/capabilities.h"
 #include "core/state/launch_inputs.h"
+#include "core/state/outside.h"
 #include "reconcilers/clusters/policies/policy_runs.h"
 #include "reconcilers/engines/rest/requests.h"
 #include "reconcilers/plan/cluster_settings.h"
@@ -106,9 +107,10 @@ void keep_zone_awareness(const View& view, Draft& draft) {
   const bool stays_off = std::ranges::any_of(view.cluster().nodes(), [&](const Node& node) {
     return view.holds_data(node) && (node.removing() || node.place().zone().empty());
   });
-  if (stays_off) return;
-  if (in_force == nullptr || !in_force->empty()) return finish_run(draft, *run, "");
+  if (stays_off && !state::is_watched(view.cluster())) return;
   const bool can_unset = can::kUnsetSettings.contains(state::oldest_version(view.cluster()));
+  // On 2.x the empty value has to stand for none, where the owner's nodes have no zones.
+  if (in_force == nullptr || !in_force->empty() || (stays_off && !can_unset)) return finish_run(draft, *run, "");
   put_awareness(view, draft, can_unset ? std::nullopt : std::optional<std::string>(kByZone));
 }
 

@@ -42,8 +42,10 @@ NodeSettings LaunchDialectV6::security_settings() const {
 
 std::string LaunchDialectV6::security(const LaunchInput& input) const {
   if (!input.secure) return {};
-  return fmt::format(R"(echo "{0}:${1}" > conf/users && echo esaas_admin:{0} > conf/users_roles && )", kControllerName,
-                     kControllerHashVariable) +
+  // Each node resolves roles itself, and the old nodes of an adopted cluster know only the built-in ones.
+  return fmt::format(
+             R"(echo "{0}:${1}" > conf/users && printf '%s:{0}\n' esaas_admin superuser > conf/users_roles && )",
+             kControllerName, kControllerHashVariable) +
          write_file("conf/roles.yml", kRolesFile) + write_credentials();
 }
 

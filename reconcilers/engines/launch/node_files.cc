@@ -22,7 +22,8 @@ constexpr std::size_t kPieceBytes = 120'000;
 /// keeps what it has fetched since its launch.
 constexpr std::string_view kUnpack = R"sh(put_files() { mkdir -p conf/analysis && { tr , '\n'; echo; } |
 while IFS=: read -r name text; do case $name in ''|.*|*[!A-Za-z0-9._@-]*) continue;; esac
-printf %s "$text" | base64 -d > conf/analysis/.new && mv conf/analysis/.new conf/analysis/"$name" || exit 1; done; } &&
+printf %s "$text" | base64 -d > conf/analysis/.new && mv conf/analysis/.new conf/analysis/"$name" || exit 1
+case $name in *.txt|*.dic|*.dict|*.csv|*.syn) [ -e conf/"$name" ] || ln -s analysis/"$name" conf/"$name" || exit 1;; esac; done; } &&
 keystore() { ES_PATH_CONF="$PWD"/conf/next OPENSEARCH_PATH_CONF="$PWD"/conf/next "$home"/bin/@PRODUCT@-keystore "$@" </dev/null >&2; } &&
 put_keystore() ( umask 077 && rm -rf conf/next && mkdir conf/next && keystore create && { tr , '\n'; echo; } |
 while IFS=: read -r name text; do [ -n "$text" ] || continue

@@ -127,7 +127,9 @@ std::vector<SettingRequest> tidying_requests(const state::Cluster& cluster, cons
 std::string index_using(const model::ContentItem& file, std::string_view answer) {
   const json::value indices = parse_object(answer).value_or(nullptr);
   for (const auto& [index, settings] : object_at(indices)) {
-    if (json::serialize(settings).contains("analysis/" + file.name() + "\"")) return std::string(index);
+    const std::string text = json::serialize(settings);
+    if (text.contains("analysis/" + file.name() + "\"")) return std::string(index);
+    if (model::file_at(file.name()) && text.contains(":\"" + file.name() + "\"")) return std::string(index);
   }
   return {};
 }

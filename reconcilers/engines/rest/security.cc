@@ -20,9 +20,10 @@ bool needs_own_role(const model::ClusterUser& user, bool lacks_roles) {
   return user.role() != model::USER_ROLE_ADMIN && (lacks_roles || !user.indices().empty());
 }
 
-std::string role_of(const model::ClusterUser& user, bool lacks_roles) {
+std::string role_of(const model::ClusterUser& user, bool lacks_roles, bool is_plugin) {
   if (needs_own_role(user, lacks_roles)) return "esaas-user-" + user.name();
-  return std::string(lacks_roles ? "all_access" : role_name(user.role()));
+  if (lacks_roles) return is_plugin ? "all_access" : "superuser";
+  return std::string(role_name(user.role()));
 }
 
 SettingRequest adding_request(model::UserRole role, std::string_view list, std::initializer_list<const char*> actions) {
@@ -53,26 +54,27 @@ SettingRequest user_request(const event::ClusterUserChanged& change, std::string
       keeps_password ? "" : fmt::format(R"("{}":"{}",)", is_plugin ? "hash" : "password_hash", kHashPlaceholder);
   return {"PUT", users + change.after().name(),
           fmt::format(R"({{{}"{}":["{}"]}})", hash, is_plugin ? "opendistro_security_roles" : "roles",
-                      role_of(change.after(), lacks_roles && is_plugin))};
+                      role_of(change.after(), lacks_roles, is_plugin))};
 }
 
 /// Templates, pipelines and scripts apply to all indices, so a writer who is limited to some cannot change them.
 std::optional<SettingRequest> role_request(const model::ClusterUser& user, std::string_view version, bool lacks_roles) {
   const bool is_plugin = can::kSecurityPlugin.contains(version);
-  if (!needs_own_role(user, lacks_roles && is_plugin)) return std::nullopt;
+  if (!needs_own_role(user, lacks_roles)) return std::nullopt;
   const bool writes = user.role() == model::USER_ROLE_WRITER;
   const bool has_all = user.indices().empty();
   const std::string names =
       has_all ? R"(["*"])" : serialize(boost::json::array(user.indices().begin(), user.indices().end()));
   if (!is_plugin) {
     return SettingRequest{
-        "PUT", "/_security/role/" + role_of(user, false),
-        fmt::format(
-            R"({{"cluster":["cluster:monitor/main","cluster:monitor/health"],"indices":[{{"names":{},"privileges":[{}]}}]}})",
-            names, writes ? R"("all")" : R"("read","view_index_metadata","monitor")")};
+        "PUT", "/_security/role/" + role_of(user, lacks_roles, is_plugin),
+        fmt::format(R"({{"cluster":[{}{}],"indices":[{{"names":{},"privileges":[{}]}}]}})",
+                    has_all ? R"("monitor")" : R"("cluster:monitor/main","cluster:monitor/health")",
+                    writes && has_all ? R"(,"manage_index_templates","manage_pipeline","manage_ilm")" : "", names,
+                    writes ? R"("all")" : R"("read","view_index_metadata","monitor")")};
   }
   return SettingRequest{
-      "PUT", "/_plugins/_security/api/roles/" + role_of(user, lacks_roles),
+      "PUT", "/_plugins/_security/api/roles/" + role_of(user, lacks_roles, is_plugin),
       fmt::format(R"({{"cluster_permissions":["cluster_composite_ops_ro","indices:data/read/scroll*",{}{}{}],)"
                   R"("index_permissions":[{{"index_patterns":{},"allowed_actions":[{}]}}]}})",
                   has_all ? R"("cluster_monitor")" : R"("cluster:monitor/main","cluster:monitor/health")",

@@ -1,13 +1,11 @@
 #include "reconcilers/fleet/preview/adoption.h"
 
 #include <fmt/format.h>
-#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <boost/json/parse.hpp>
 #include <charconv>
 #include <map>
-#include <ranges>
 #include <set>
 
 #include "core/base/contains.h"
@@ -20,6 +18,7 @@
 #include "core/state/transfers.h"
 #include "reconcilers/engines/launch/secured.h"
 #include "reconcilers/engines/rest/questions_parser.h"
+#include "reconcilers/fleet/preview/adoption_contents.h"
 #include "reconcilers/nodes/outside/members.h"
 #include "reconcilers/plan/facts/master_count.h"
 
@@ -29,16 +28,9 @@ namespace {
 namespace json = boost::json;
 using Texts = std::map<std::string, std::string>;
 
-constexpr std::size_t kNamedMax = 8;
-
 json::value parsed(std::string_view body) {
   boost::system::error_code unreadable;
   return json::parse(body, unreadable);
-}
-
-std::string some_of(const std::set<std::string>& names) {
-  const std::string text = fmt::format("{}", fmt::join(names | std::views::take(kNamedMax), ", "));
-  return abridged(to_valid_utf8(text), 600) + (names.size() > kNamedMax ? ", ..." : "");
 }
 
 Texts texts_of(const json::object& settings) {
@@ -82,8 +74,9 @@ struct Member {
 
 class Proposer {
  public:
-  Proposer(const OutsideAnswers& answers, const model::RemoteCluster& remote, const es::Catalogue& catalogue)
-      : answers_(answers), remote_(remote), catalogue_(catalogue) {}
+  Proposer(const OutsideAnswers& answers, const model::RemoteCluster& remote, const es::Catalogue& catalogue,
+           const model::ClusterSpec& declared)
+      : answers_(answers), remote_(remote), catalogue_(catalogue), declared_(declared) {}
 
   Result<AdoptionProposal> propose() {
     ESAAS_TRY(result_.nodes, members_in(answers_));
@@ -94,7 +87,7 @@ class Proposer {
     add_plugins();
     if (result_.spec.security()) add_security();
     check_masters();
-    check_files();
+    check_contents(answers_, declared_, result_);
     check_placement();
     estimate();
     return std::move(result_);
@@ -241,33 +234,44 @@ class Proposer {
     std::set<std::string> missing;
     for (const std::string& name : names) {
       if (name == es::kSecurityPlugin || artifact == nullptr) continue;
+      if (std::ranges::count(declared_.plugins(), name, &model::Plugin::name) > 0) continue;
       artifact->plugins.contains(name) ? result_.spec.add_plugins()->set_name(name) : void(missing.insert(name));
     }
     if (!missing.empty()) {
       obstacle(
           "The catalogue lacks these plugins: {}. Unless its archive has them, add them with esaas cluster plugin "
-          "install before the move.",
+          "set before the move.",
           some_of(missing));
     }
   }
 
   void add_security() {
-    if (!can::kSecurityPlugin.contains(version()))
-      return change("The transport of each old node must trust the authority in ca_file.");
+    if (!can::kSecurityPlugin.contains(version())) return add_x_pack();
     change("Add CN={} to plugins.security.nodes_dn on each old node, and restart them in turn.", es::kNodeName);
     if (remote_.nodes_dn.empty())
       obstacle(
           "New nodes would refuse the old ones: an administrator has to copy their nodes_dn into the [[remote]] "
           "table.");
+    for (std::size_t at = 0; at < remote_.nodes_dn.size(); ++at)
+      add_default(fmt::format("plugins.security.nodes_dn.{}", at + 1), remote_.nodes_dn[at]);
+    add_default("plugins.security.restapi.roles_enabled", "all_access,security_rest_api_access");
+  }
+
+  void add_x_pack() {
+    change("The transport of each old node must trust the authority in ca_file.");
+    change(
+        "Move users, role mappings and bootstrap.password from the nodes' files to the security API: new nodes lack "
+        "those files.");
+    // Built-in users such as elastic. Other clusters of ESaaS have none.
+    add_default("xpack.security.authc.reserved_realm.enabled", "true");
+  }
+
+  /// To each group whose old nodes have no value of their own.
+  void add_default(const std::string& key, const std::string& value) {
     for (model::NodeGroup& group : *result_.spec.mutable_node_groups()) {
-      const auto add = [&](std::string key, const std::string& value) {
-        if (std::ranges::count(group.settings(), key, &model::Setting::key) > 0) return;
-        group.add_settings()->set_key(std::move(key));
-        group.mutable_settings()->rbegin()->set_value(value);
-      };
-      for (std::size_t at = 0; at < remote_.nodes_dn.size(); ++at)
-        add(fmt::format("plugins.security.nodes_dn.{}", at + 1), remote_.nodes_dn[at]);
-      add("plugins.security.restapi.roles_enabled", "all_access,security_rest_api_access");
+      if (std::ranges::count(group.settings(), key, &model::Setting::key) > 0) continue;
+      group.add_settings()->set_key(key);
+      group.mutable_settings()->rbegin()->set_value(value);
     }
   }
 
@@ -276,38 +280,11 @@ class Proposer {
     change("If an old node restarts after masters have moved, its seed hosts must name a master that runs.");
     if (can::kKeepVotes.contains(version())) return change("Remove cluster.initial_master_nodes from the old nodes.");
     change("Disable each old master once it is stopped: two that start again could elect one of their own.");
-    note("A move stores discovery.zen.minimum_master_nodes in the cluster, where it rules over the nodes' own.");
+    note(
+        "A move stores discovery.zen.minimum_master_nodes in the cluster. It overrides a node's own value once that "
+        "has joined.");
     if (masters == 1)
       note("With one master, the old and the new one could split until the old one is stopped. Stop it promptly.");
-  }
-
-  void check_files() {
-    std::set<std::string> files;
-    const json::value indices = parsed(answers_.analysis);
-    for (const auto& index : object_at(indices)) {
-      for (const auto& [key, value] : object_at(index.value(), {"settings"})) {
-        if (key.ends_with("_path") || key.ends_with("user_dictionary")) files.insert(text_at(value));
-      }
-    }
-    if (!files.empty())
-      obstacle(
-          "Indices read these files, which new nodes lack: {}. Declare them with esaas cluster content before the "
-          "move.",
-          some_of(files));
-    const json::value repositories = parsed(answers_.repositories);
-    for (const auto& [name, repository] : object_at(repositories)) {
-      result_.repositories.push_back(to_valid_utf8(name));
-      const std::string_view type = string_at(repository, {"type"});
-      if (type == "fs") {
-        obstacle(
-            "Repository {} is a folder that new nodes cannot use. Unregister it, and register one through ESaaS after "
-            "the move.",
-            to_valid_utf8(name));
-      } else {
-        note("Repository {} may need credentials: give them with esaas cluster keystore before the move.",
-             to_valid_utf8(name));
-      }
-    }
   }
 
   void check_placement() {
@@ -316,8 +293,8 @@ class Proposer {
       note("Nodes publish a loopback address, which only tasks on their own machine reach.");
     if (std::ranges::any_of(members_, [](const Member& one) { return one.info->attributes.contains("zone"); }))
       note(
-          "New nodes get the attribute zone from their machines. Where those have none, zone awareness keeps shards "
-          "off them.");
+          "New nodes get the attribute zone from their machines. Where those have none, the move turns zone awareness "
+          "off.");
     const auto enable = settings_.find("cluster.routing.allocation.enable");
     if (enable != settings_.end() && enable->second != "all")
       obstacle("No shard would move, because cluster.routing.allocation.enable is not all.");
@@ -349,6 +326,7 @@ class Proposer {
   const OutsideAnswers& answers_;
   const model::RemoteCluster& remote_;
   const es::Catalogue& catalogue_;
+  const model::ClusterSpec& declared_;
   AdoptionProposal result_;
   std::vector<Member> members_;  // with shards or a vote; they point into result_.nodes
   Texts settings_;               // of the cluster
@@ -363,8 +341,8 @@ Result<std::vector<NodeInfo>> members_in(const OutsideAnswers& answers) {
 }
 
 Result<AdoptionProposal> propose_adoption(const OutsideAnswers& answers, const model::RemoteCluster& remote,
-                                          const es::Catalogue& catalogue) {
-  return Proposer(answers, remote, catalogue).propose();
+                                          const es::Catalogue& catalogue, const model::ClusterSpec& declared) {
+  return Proposer(answers, remote, catalogue, declared).propose();
 }
 
 }  // namespace esaas::reconcile

@@ -1,42 +1,17 @@
 #pragma once
 // What a cluster outside ESaaS would be as one of ESaaS, and what stands in the way of that. Pure.
 
-#include <array>
 #include <cstdint>
 #include <string>
-#include <string_view>
 #include <vector>
 
 #include "core/base/result.h"
 #include "core/model/remote_cluster.h"
 #include "reconcilers/engines/launch/catalogue.h"
+#include "reconcilers/fleet/preview/outside_answers.h"
 #include "reconcilers/plan/observation.h"
 
 namespace esaas::reconcile {
-
-/// The bodies of the cluster's answers.
-struct OutsideAnswers {
-  std::string root, nodes, sizes, settings, repositories, analysis;
-  std::vector<std::string> silent_nodes;  ///< that do not answer at the address which they publish
-};
-
-struct OutsideQuestion {
-  std::string_view path;
-  std::string OutsideAnswers::* answer;
-};
-inline constexpr std::array kOutsideQuestions{
-    OutsideQuestion{"/", &OutsideAnswers::root},
-    OutsideQuestion{
-        "/_nodes/_all/settings,os,jvm,plugins,http?flat_settings=true&filter_path=cluster_name,nodes.*.name,"
-        "nodes.*.version,nodes.*.roles,nodes.*.attributes,nodes.*.settings,nodes.*.plugins.name,"
-        "nodes.*.transport_address,nodes.*.http.publish_address,nodes.*.os.*_processors,nodes.*.jvm.mem",
-        &OutsideAnswers::nodes},
-    OutsideQuestion{"/_nodes/stats/indices/store?filter_path=nodes.*.indices.store.size_in_bytes",
-                    &OutsideAnswers::sizes},
-    OutsideQuestion{"/_cluster/settings?flat_settings=true", &OutsideAnswers::settings},
-    OutsideQuestion{"/_snapshot", &OutsideAnswers::repositories},
-    OutsideQuestion{"/_all/_settings/index.analysis.*?flat_settings=true&expand_wildcards=open,closed",
-                    &OutsideAnswers::analysis}};
 
 struct AdoptionProposal {
   model::ClusterSpec spec;
@@ -52,7 +27,8 @@ struct AdoptionProposal {
 
 /// kUnavailable: the answers are not those of an engine.
 Result<std::vector<NodeInfo>> members_in(const OutsideAnswers& answers);
+/// `declared` is the definition of a cluster that is watched already. Its files and plugins are no obstacles.
 Result<AdoptionProposal> propose_adoption(const OutsideAnswers& answers, const model::RemoteCluster& remote,
-                                          const es::Catalogue& catalogue);
+                                          const es::Catalogue& catalogue, const model::ClusterSpec& declared = {});
 
 }  // namespace esaas::reconcile

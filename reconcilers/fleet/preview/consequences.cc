@@ -378,6 +378,7 @@ Sentences of(const state::Cluster& cluster, const model::MoveCluster& request) {
   if (cluster.spec().outside() && !request.platform().empty()) {
     sentences = told("One node at a time, a new one joins, and the shards of an old one move. The votes move last.",
                      "ESaaS stops no old node: `esaas cluster old-node wait` says when you can.");
+    add_sentence(sentences, "Obstacles that the adoption has listed do not stop the move. Remove them first.");
     if (request.platform() == model::platform_of(cluster.spec())) return sentences;
   }
   if (!request.platform().empty() && request.platform() != model::platform_of(cluster.spec())) {

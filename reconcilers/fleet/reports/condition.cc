@@ -107,7 +107,7 @@ constexpr auto kConditionTypes = [] {
       /// No controller could take over.
       {kNoStandby, "no_standby", kWarning, kReports, {"Start a second controller with the same [ha]."}, "standby"},
       /// The newest [backup of the log](backup.md#the-log) failed.
-      {kBackupFailed, "backup_failed", kWarning, kReports, {"Remove the cause, and run: esaas backup take"}, "backups"},
+      {kBackupFailed, "backup_failed", kWarning, kReports, {"Remove the cause, and run: esaas backup create"}, "backups"},
       /// The certificate of the API has less than 30 days left.
       {kCertificateExpires, "certificate_expires", kWarning, kReports,
        {"Replace the files of [http.tls]. No restart is needed."}, "certificates"},
@@ -116,10 +116,10 @@ constexpr auto kConditionTypes = [] {
        {"Check the receiver. No event is lost meanwhile.", "esaas sink show {name}"}},
       /// The platform refused a tenant's last quota.
       {kQuotaRefused, "quota_refused", kWarning, kReports,
-       {"Set a quota that the platform can meet.", "esaas tenant quota get {name}"}},
+       {"Set a quota that the platform can meet.", "esaas tenant show {name} --quota"}},
       /// A tenant has spent this month's budget.
       {kBudgetExceeded, "budget_exceeded", kWarning, kReports,
-       {"Raise the budget, or shrink or suspend clusters.", "esaas tenant budget get {name}"}},
+       {"Raise the budget, or shrink or suspend clusters.", "esaas tenant show {name} --budget"}},
       /// A rule holds work as a normal step, or for a window, a freeze or a pause.
       {kWaiting, "waiting", kInfo, kStopsWork, {"Nothing needs to be done: it goes on by itself."}},
       /// The status is `pending` or `starting`.
@@ -138,7 +138,7 @@ constexpr auto kConditionTypes = [] {
        {"Resume it before Kafka's retention drops the messages.", "esaas cluster indexer show {cluster}"}},
       /// The replacement of a certificate authority waits for its next step.
       {kAuthorityUnfinished, "authority_unfinished", kInfo, kReports,
-       {"esaas cluster replace-ca {cluster} {rule}"}, "certificates"},
+       {"esaas cluster security {cluster} --replace-ca {rule}"}, "certificates"},
       /// The cluster can still be [undeleted](second-chance.md#undelete).
       {kDeleted, "deleted", kInfo, kReports,
        {"Undelete it before then to keep its data.", "esaas cluster undelete {cluster}"}},
@@ -156,7 +156,7 @@ constexpr auto kConditionTypes = [] {
        {"Return the agent when its maintenance is over.", "esaas agent list"}},
       /// A threshold below 100% is reached, or the month is projected to exceed the budget.
       {kBudgetAtRisk, "budget_at_risk", kInfo, kReports,
-       {"Raise the budget, or shrink or suspend clusters.", "esaas tenant budget get {name}"}},
+       {"Raise the budget, or shrink or suspend clusters.", "esaas tenant show {name} --budget"}},
       /// A check of the [set-up](isolation.md) fails; `rule` names it. Info if it is about one cluster.
       {kUnsafeSetup, "unsafe_setup", kWarning, kReports, {}},
   });

@@ -95,7 +95,7 @@ std::string obstacle_of(const View& view, const NodeInfo& member) {
   if (judge_name(view.cluster(), member.name) == Name::kReserved)
     return fmt::format("Node {} has a name that a node of ESaaS will get: give it another node.name.", member.name);
   if (group_for(view.cluster(), member) == nullptr)
-    return fmt::format("No group has the roles of node {}: add one with esaas cluster group add.", member.name);
+    return fmt::format("No group has the roles of node {}: add one with esaas cluster group set.", member.name);
   if (is_address_of_another(view, member))
     return fmt::format("Node {} publishes the address of a node of another cluster.", member.name);
   return {};

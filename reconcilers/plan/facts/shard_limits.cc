@@ -423,6 +423,11 @@ std::string describe_full_disks(const View& view) {
                      listed(full));
 }
 
+/// From Elasticsearch 7.10 on, every new index has one of these.
+bool is_default_tier(std::string_view filter) {
+  return filter == "include._tier_preference=data_content" || filter == "include._tier_preference=data_hot";
+}
+
 std::string describe_why_unassigned(const View& view) {
   std::string why = describe_owners_allocation(view);
   // While copies start or nodes are away, what is unassigned is so for other reasons, and changes all the time.
@@ -437,7 +442,7 @@ std::string describe_why_unassigned(const View& view) {
   std::set<std::string> named;
   for (const ShardCopy& copy : shards) {
     const auto index = copy.state == ShardState::kUnassigned ? indices.find(copy.index) : indices.end();
-    if (index == indices.end() || index->second->filters.empty()) continue;
+    if (index == indices.end() || std::ranges::all_of(index->second->filters, is_default_tier)) continue;
     named.insert(fmt::format("{} ({})", copy.index, filters_of(*index->second)));
     indices.erase(index);  // once for all its copies
   }

@@ -345,7 +345,7 @@ class ControllerHost::Impl final : public Ports {
   void propose_adoption(std::string url, std::string tenant,
                         std::function<void(Result<reconcile::AdoptionProposal>)> answer) {
     asio::post(io_, [this, url = std::move(url), tenant = std::move(tenant), answer = std::move(answer)]() mutable {
-      live_reads_.propose_adoption(url, tenant, std::move(answer));
+      live_reads_.propose_adoption(controller_.state(), url, tenant, std::move(answer));
     });
   }
 

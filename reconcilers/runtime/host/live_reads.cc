@@ -117,19 +117,23 @@ void LiveReads::read_searches(const state::FleetState& fleet, const std::string&
       [share = std::move(*share), answer = std::move(answer)](auto given) { answer(std::move(given)); });
 }
 
-void LiveReads::propose_adoption(const std::string& url, const std::string& tenant,
+void LiveReads::propose_adoption(const state::FleetState& fleet, const std::string& url, const std::string& tenant,
                                  std::function<void(Result<reconcile::AdoptionProposal>)> answer) {
   const reconcile::Settings& settings = config_.controller.settings;
   const auto remote = command::find_adoptable(settings.remotes, url, tenant);
   if (!remote) return answer(std::unexpected(remote.error()));
   auto share = sample_reads_of_each_.take((*remote)->url);
   if (!share) return answer(std::unexpected(share.error()));
-  look_outside(
-      elasticsearch_, **remote, config_.elasticsearch_timeout,
-      [&settings, remote = *remote, share = std::move(*share), answer = std::move(answer)](const auto& answers) {
-        answer(answers ? reconcile::propose_adoption(*answers, *remote, settings.catalogue)
-                       : std::unexpected(answers.error()));
-      });
+  model::ClusterSpec declared;
+  for (const state::Cluster* cluster : fleet.clusters_of_tenant(tenant)) {
+    if (cluster->outside().origin().url() == (*remote)->url) declared = cluster->spec();
+  }
+  look_outside(elasticsearch_, **remote, config_.elasticsearch_timeout,
+               [&settings, remote = *remote, declared, share = std::move(*share),
+                answer = std::move(answer)](const auto& answers) {
+                 answer(answers ? reconcile::propose_adoption(*answers, *remote, settings.catalogue, declared)
+                                : std::unexpected(answers.error()));
+               });
 }
 
 void LiveReads::read_log(const TaskOnAgent& task, std::function<void(Result<TaskLog>)> answer) {

@@ -34,7 +34,7 @@ class LiveReads {
   void read_documents(const std::string& name, EngineRead read, std::function<void(Result<es::RequestAnswer>)> answer);
   void read_searches(const state::FleetState& fleet, const std::string& name,
                      std::function<void(Result<haproxy::Searches>)> answer);
-  void propose_adoption(const std::string& url, const std::string& tenant,
+  void propose_adoption(const state::FleetState& fleet, const std::string& url, const std::string& tenant,
                         std::function<void(Result<reconcile::AdoptionProposal>)> answer);
   /// As read_log, without a limit, for failed tasks.
   void read_masked_log(const TaskOnAgent& task, std::function<void(Result<TaskLog>)> answer);

@@ -47,7 +47,7 @@ void ask_from(const std::shared_ptr<Look>& look, std::size_t at) {
   const auto take = [look, at, path](Result<es::RequestAnswer> given) {
     if (!given) return look->answer(std::unexpected(given.error()));
     // Some engines answer 404 while they have no index.
-    if (given->status != 200 && given->status != 404) {
+    if (given->status != 200 && given->status != 404 && !kOutsideQuestions[at].is_optional) {
       return look->answer(
           fail(ErrorCode::kUnavailable,
                fmt::format("the cluster answers {} to GET {}: check that it has a master, and the user of "
