@@ -1,4 +1,4 @@
-# One program per question. ctest runs each at smoke size (label bench), so that none rots; for figures run the program
+# One program per question. ctest runs each C++ one at smoke size (label bench), so that none rots; for figures run the program
 # of a release build by itself.
 find_package(benchmark REQUIRED)
 pkg_check_modules(LIBPQ REQUIRED IMPORTED_TARGET libpq)

@@ -33,12 +33,12 @@ std::vector<std::string> data_commands(const Proposal& proposal) {
   const std::string& name = proposal.create.name();
   std::vector<std::string> lines{
       "# Set OLD to the old cluster's URL. An administrator allows it with a [[remote]] table in the configuration.",
-      fmt::format(R"(esaas cluster copy "$OLD" {} --standby --wait)", name),
+      fmt::format(R"(esaas cluster follower create "$OLD" {} --standby --wait)", name),
       "# Stop all writers now, the old indexers too. Then block writes there, and end the copy:",
       reconcile::command_that_blocks_writes("$OLD"),
-      fmt::format("esaas cluster switch {} --wait", name),
+      fmt::format("esaas cluster follower switch {} --wait", name),
       "# Users are not copied. Move the clients to:",
-      "esaas cluster endpoints " + name};
+      "esaas cluster show --endpoints " + name};
   if (std::ranges::any_of(proposal.companions, &CompanionRequest::is_indexer))
     lines.emplace_back("# With the old indexers stopped, repeat the import with --apply --start-indexers KAFKA.");
   return lines;

@@ -45,7 +45,7 @@ void set_parameter(const Mapping& mapping, json::object& body, const std::string
 void map_proxy(const Mapping& mapping) {
   if (has_companion(mapping, command::kProxyGroup)) return mapping.drops("app", "a cluster has one group of proxies");
   add_request(mapping, "proxy", command::kCompanionsMax);
-  mapping.drops("HAProxy's rules", "are not in the export; restrict access with `esaas cluster proxies`");
+  mapping.drops("HAProxy's rules", "are not in the export; restrict access with `esaas cluster proxy set`");
 }
 
 void map_kibana(Mapping& mapping) {

@@ -16,7 +16,7 @@ namespace {
 
 /// Why a field of Marathon has no counterpart; the first match counts.
 constexpr auto kFieldReasons = std::to_array<std::pair<const char*, const char*>>({
-    {"port|network|ipAddress", "ESaaS assigns addresses and ports; `esaas cluster endpoints` lists them"},
+    {"port|network|ipAddress", "ESaaS assigns addresses and ports; `esaas cluster show --endpoints` lists them"},
     {"Checks$|^check$|backoff|LaunchDelay|Strategy$|residency|kill|dependencies",
      "ESaaS checks, restarts and replaces tasks by its own rules"},
     {"roles?$", "tasks run in the tenant's Mesos role"},

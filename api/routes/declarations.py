@@ -74,7 +74,7 @@ def access_of(operation: Schema) -> str:
     if letters == "open":
         return "{.open = true, .roles = {}}"
     if not set(letters.upper()) <= set(ROLES) or not (letters.isupper() or letters.islower()):
-        raise SystemExit(f"{operation['operationId']}: x-roles is open, or letters of VOBAS in one case, not {letters}")
+        raise SystemExit(f"{operation['operationId']}: x-roles is open, or letters of VOBASG in one case, not {letters}")
     roles = ", ".join(f"model::TOKEN_ROLE_{ROLES[one]}" for one in letters.upper())
     return f"{{.roles = {{{roles}}}, .all_tenants = {str(letters.islower()).lower()}}}"
 

@@ -138,7 +138,7 @@ std::string what_stays_of_switch(const state::Operation& operation, const state:
   if (state::follows_url(cluster)) {
     return state::is_first_copy(cluster.following())
                ? "the source is not changed, and what was copied stays."
-               : "the cluster keeps following its source, deletions too, until `esaas cluster release " +
+               : "the cluster keeps following its source, deletions too, until `esaas cluster follower delete " +
                      cluster.name() + " --detach`.";
   }
   const bool is_blocked = !cluster.following().blocked().empty() && !state::has_own_blocks(cluster.following());

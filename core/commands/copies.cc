@@ -105,7 +105,7 @@ Result<void> check_forced_switch(const state::Cluster& cluster, const model::Req
   if (!request.switch_over().force()) return {};
   if (state::is_first_copy(cluster.following())) {
     return unfit(cluster.name() + " has no complete copy of " + cluster.following().source() +
-                 " yet; `esaas cluster release --detach` lets it serve what it has");
+                 " yet; `esaas cluster follower delete --detach` lets it serve what it has");
   }
   return validate_confirm(request.switch_over().confirm(), cluster.name(), "writes since the last pass are lost");
 }
@@ -116,8 +116,8 @@ Result<void> check_follower_of_url(const state::Cluster& cluster, const model::R
   if (is_release || request.has_copy() || request.has_restore_snapshot() || request.has_content() ||
       request.has_restore_kept()) {
     return unfit(
-        fmt::format("{0} is a copy of {1}: end that first, with `esaas cluster switch {0}` or `esaas cluster "
-                    "release {0} --detach`",
+        fmt::format("{0} is a copy of {1}: end that first, with `esaas cluster follower switch {0}` or `esaas cluster "
+                    "follower delete {0} --detach`",
                     cluster.name(), cluster.following().source()));
   }
   if (request.has_release()) {
@@ -154,8 +154,9 @@ Result<void> check_follower(const state::FleetState& state, const state::Cluster
     // Without a master, it can be neither rescued nor detached.
     const model::Kept* kept = state::find_kept(cluster, request.restore_kept().name());
     if (kept != nullptr && state::master_that_lost(cluster, *kept) != nullptr) return {};
-    return unfit(fmt::format("{}, and the copy would overwrite the volume: first `esaas cluster release {} --detach`",
-                             follows, cluster.name()));
+    return unfit(
+        fmt::format("{}, and the copy would overwrite the volume: first `esaas cluster follower delete {} --detach`",
+                    follows, cluster.name()));
   }
   if (request.has_install_kibana()) return unfit(follows + ", and its address shows the Kibana from there");
   const bool blocks_source = stage == model::COPY_STAGE_LAST_PASS || stage == model::COPY_STAGE_UNBLOCKING;

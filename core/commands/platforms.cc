@@ -28,12 +28,11 @@ Result<void> check_is_configured(const model::Platforms& platforms, std::string_
 
 std::unexpected<Error> refuse_for_copy(const state::Cluster& cluster, const std::string& target,
                                        const std::string& why) {
-  return fail(
-      ErrorCode::kConflict,
-      fmt::format(
-          "platform: {}. Instead, create a cluster with --platform {}, and copy {} into it with esaas cluster copy",
-          why, target, cluster.name()),
-      "platform", "networks_reach_each_other");
+  return fail(ErrorCode::kConflict,
+              fmt::format("platform: {}. Instead, create a cluster with --platform {}, and copy {} into it with esaas "
+                          "cluster follower create",
+                          why, target, cluster.name()),
+              "platform", "networks_reach_each_other");
 }
 
 /// Old and new nodes are members of one cluster for a while, so each connects to each.

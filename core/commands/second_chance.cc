@@ -103,9 +103,9 @@ Result<model::Request> settle_keeping(const state::FleetState& state, const stat
 Result<void> check_keeping(const state::Cluster& cluster, const model::Request& request) {
   const bool deletes_data = request.has_delete_() || (request.has_release() && !request.release().detach());
   if (deletes_data && cluster.is_protected()) {
-    return conflict(
-        fmt::format("cluster {0} is protected from deletion: `esaas cluster unprotect {0}` ends that", cluster.name()),
-        "cluster_not_protected");
+    return conflict(fmt::format("cluster {0} is protected from deletion: `esaas cluster protect --off {0}` ends that",
+                                cluster.name()),
+                    "cluster_not_protected");
   }
   if (!cluster.has_deleted() || request.has_undelete() || request.has_label()) return {};
   if (request.has_delete_() && request.delete_().has_keep_s() && request.delete_().keep_s() == 0) return {};

@@ -31,7 +31,7 @@ constexpr std::array kKeptInTheCluster{
 };
 
 constexpr std::array kKeptOnNodes{
-    Kept{"cluster.routing.allocation.exclude._name", "it is a cluster setting: use esaas cluster settings"},
+    Kept{"cluster.routing.allocation.exclude._name", "it is a cluster setting: use esaas cluster configure --dynamic"},
     Kept{"cluster.name", "it is the cluster's name"},
     Kept{"node.name", "it is the node's name"},
     Kept{"name", "Elasticsearch 2 takes it for the node's name"},

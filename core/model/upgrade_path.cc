@@ -38,7 +38,8 @@ constexpr Engines kFirstOf9{{{9}, {9, 1}}};
 constexpr Engines kLastOf8{{{8, 19}, {9}}};
 
 constexpr std::string_view kAlternative =
-    "; or create a new cluster, then run `esaas cluster copy FROM TO`, or restore a snapshot if it can read the "
+    "; or create a new cluster, then run `esaas cluster follower create FROM TO`, or restore a snapshot if it can read "
+    "the "
     "indices";
 
 const Major* find_major(std::string_view name) {

@@ -109,7 +109,7 @@ void hold_stranger_on_platform(const View& view, Draft& draft, const Node& node,
   if (!runs_for_long || node.ever_joined() || !state::is_elsewhere(view.cluster(), old)) return;
   draft.hold(rule::kWaitsForOtherNetwork, node.name(),
              {"The node runs on the new platform and has not joined: the two networks may not reach each other. If "
-              "they cannot, cancel the move and use esaas cluster copy.",
+              "they cannot, cancel the move and use esaas cluster follower create.",
               {}});
 }
 

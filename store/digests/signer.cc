@@ -33,7 +33,7 @@ Result<SignedDigest> sign_digest(const EventLog& log, SecretStore& secrets, even
   asked.set_chain_hash(to_bytes(last));
   const auto is_lost = [&] {
     return fail(ErrorCode::kConflict, "the secret store no longer has signing key " + asked.key_id() +
-                                          ": restore it, or run `esaas digest sign` to go on with another one");
+                                          ": restore it, or run `esaas log digest create` to go on with another one");
   };
   if (!asked.key_id().empty()) {
     const auto kept = secrets.get(kSigningKeySecret, kSigningKeyVersion);

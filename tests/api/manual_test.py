@@ -61,6 +61,12 @@ class Manual(unittest.TestCase):
         for page in PAGES:
             self.assertEqual(re.findall(f"`({earlier})[ `]", page.read_text(encoding="utf-8")), [], page.name)
 
+    def test_no_message_has_an_earlier_spelling(self):
+        moved = command_tree.page(ESAAS, (), "--help-all").moved
+        for file in [*(TOP / "api/messages").glob("*.json"), *(TOP / "api/package/monitoring").iterdir()]:
+            text = file.read_text(encoding="utf-8")
+            self.assertEqual([words for words, _ in moved if re.search(rf"\besaas {words}(?![\w-])", text)], [], file.name)
+
     def test_links_lead_somewhere(self):
         folders = [TOP / name for name in ("core", "reconcilers", "store", "api", "tests", "bench")]
         for page in [TOP / "README.md", *(page for folder in folders for page in folder.rglob("*.md") if "node_modules" not in page.parts)]:

@@ -40,7 +40,7 @@ TEST(Engines, FollowEachOtherAsTheirMakersAllow) {
                                  {"2.4.6", "opensearch 2.19.4"}}) {
     const UpgradePath path = upgrade_path(from, to);
     EXPECT_EQ(path.rule, "supported_upgrade");
-    EXPECT_TRUE(path.why.contains(to) && path.why.contains("esaas cluster copy")) << path.why;
+    EXPECT_TRUE(path.why.contains(to) && path.why.contains("esaas cluster follower create")) << path.why;
   }
 }
 

@@ -75,7 +75,7 @@ TEST_F(FailoverLagTest, AStandbyBeyondTheLimitWaitsForAPerson) {
   lag_by(61);
   wait(std::chrono::hours{1});
   EXPECT_FALSE(has_taken_over());
-  EXPECT_THAT(why_behind(), HasSubstr("esaas cluster switch next --force --confirm next"));
+  EXPECT_THAT(why_behind(), HasSubstr("esaas cluster follower switch next --force --confirm next"));
   ask(R"({"switch_over":{"force":true,"confirm":"next"}})");
   settle();
   EXPECT_TRUE(has_taken_over());

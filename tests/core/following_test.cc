@@ -215,7 +215,8 @@ TEST_F(FollowingTest, TheRescueWaitsForAProxyThatMayStillLeadToTheFormerSourceAn
   EXPECT_TRUE(held.holds.front().why.contains("esaas cluster node-lost"));
   report_ = {former.following().seq(), story_.now, fail(ErrorCode::kUnavailable, "The disk is full.")};
   EXPECT_TRUE(settle("search").holds.at(0).why.contains("marked as the leader: The disk is full."));
-  EXPECT_TRUE(settle("search").holds.at(0).why.contains("esaas cluster release search --detach --confirm search"));
+  EXPECT_TRUE(
+      settle("search").holds.at(0).why.contains("esaas cluster follower delete search --detach --confirm search"));
   story_.now += std::chrono::minutes{1};
   EXPECT_TRUE(settle("search").copy) << "it is tried again";
   proxy.set_servers_applied_seq(former.servers_seq());

@@ -61,7 +61,7 @@ TEST_F(MoveCommand, AClusterIsOnBothPlatformsUntilItsNodesHaveLeft) {
 
 TEST_F(MoveCommand, NetworksThatDoNotReachEachOtherLeadToACopy) {
   given_search_at("10.0.0.1");
-  EXPECT_THAT(story_.refusal(move_to("far")).detail, HasSubstr("esaas cluster copy"));
+  EXPECT_THAT(story_.refusal(move_to("far")).detail, HasSubstr("esaas cluster follower create"));
   EXPECT_EQ(story_.refusal(move_to("unknown")).rule, "known_platform");
 }
 

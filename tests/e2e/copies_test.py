@@ -64,7 +64,7 @@ def life(esaas):
     ask(address, "/documents/_search", {"query": {"range": {"number": {"lt": 5}}}, "sort": "number"})
     ask(address, "/documents/_search", {"query": {"filtered": {"filter": {"term": {"number": 4711}}}}})
     refused = old.do("upgrade", SECOND, check=False)
-    assert "supports no upgrade" in refused.stderr and "esaas cluster copy" in refused.stderr, refused
+    assert "supports no upgrade" in refused.stderr and "esaas cluster follower create" in refused.stderr, refused
 
     new = Copied(esaas, "new").create_of("OpenSearch-3.5.0", 1)
     assert os.readlink(f"/proc/{new.pids()['data-0']}/exe").startswith(str(esaas.root)), "its Java was downloaded"

@@ -94,7 +94,7 @@ class Side(Copied):
         """The copy ends without a switch, and says why in each place where its owner looks."""
         done = self.do(f"copy {source.name}", check=False)
         assert done.returncode == 1, done
-        says(done.stdout, f"esaas cluster switch {self.name} --accept-differences", *differences)
+        says(done.stdout, f"esaas cluster follower switch {self.name} --accept-differences", *differences)
         says(self.esaas.run("operation", "show", operation_in(done)).stdout, *differences)
         says(self.show("cluster", "following"), *differences)
         self.follows(source)

@@ -54,7 +54,7 @@ class Move(KubernetesStory):
         assert "Connections open in both directions between mesos and kube" in self.rehearse("kube")
         for source, blocked in (("kube", ("input", "iifname lab ip daddr 10.42.0.101-10.42.0.199")), ("mesos", ("output", "tcp dport 9300"))):
             said = self.rehearse("kube", blocked)
-            assert f"No connection opens from platform {source} to 10.42." in said and "esaas cluster copy" in said, said
+            assert f"No connection opens from platform {source} to 10.42." in said and "esaas cluster follower create" in said, said
         self.esaas.wait("the probes are gone", lambda: not self.objects("pods,services,secrets"))
         assert self.platforms() == ["mesos"] * 3
 

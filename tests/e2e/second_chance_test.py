@@ -31,7 +31,7 @@ class SecondChance(ClusterStory):
     def protected(self):
         self.do("protect")
         refused = self.do("delete", "--confirm", self.name, check=False)
-        assert refused.returncode != 0 and "esaas cluster unprotect search" in refused.stderr, refused.stderr
+        assert refused.returncode != 0 and "esaas cluster protect --off search" in refused.stderr, refused.stderr
         self.do("unprotect")
         self.report("a protected cluster is not deleted")
 

@@ -79,7 +79,7 @@ class Standby:
             self.esaas.wait("the standby says that it is behind", lambda: "standby_is_behind" in b.holds())
             lag = self.lag()
             self.esaas.wait("the time for a failover has passed", lambda: self.lag() > lag + 2 * PATIENCE_S)
-            says(b.show("cluster", "following"), "does not take over by itself", "esaas cluster switch b --force --confirm b")
+            says(b.show("cluster", "following"), "does not take over by itself", "esaas cluster follower switch b --force --confirm b")
         self.esaas.wait("the address answers again", self.leader, timeout=240)
         assert self.leader() == "a" and not a.following()
         a.wait_count("texts", 5)
@@ -121,7 +121,7 @@ class Standby:
         assert b.count("late") == 7 and kept() == ["texts"]
         refused = self.esaas.run("kept", "restore", "a", "texts", "--wait", check=False)
         assert refused.returncode == 1, refused
-        says(refused.stdout, "It stays kept", "esaas cluster switch a")
+        says(refused.stdout, "It stays kept", "esaas cluster follower switch a")
         a.do("switch")
         self.esaas.wait("nothing is kept any more", lambda: not kept())
         counts = {index: ask(self.address, f"/{index}/_count")["count"] for index in ("orders", "old", "late", "texts")}

@@ -79,12 +79,13 @@ TEST(MarathonImport, MapsTheClassicGroup) {
 TEST(MarathonImport, TellsSeveralClustersApart) {
   const Import both = imported(fixture("apps-1.5")).value();
   ASSERT_EQ(both.clusters.size(), 2U);
-  expect_lines(report_text(both.clusters[0]), {"Cluster audit of tenant hotel, Elasticsearch 5.6.16", "companion proxy",
-                                               "group master gets 3 nodes", "no Kafka topic", "cluster switch audit"});
+  expect_lines(report_text(both.clusters[0]),
+               {"Cluster audit of tenant hotel, Elasticsearch 5.6.16", "companion proxy", "group master gets 3 nodes",
+                "no Kafka topic", "cluster follower switch audit"});
   expect_lines(report_text(both.clusters[1]),
                {"Cluster rooms of tenant hotel, Elasticsearch 6.8.23", "data (master-eligible), 3", "coordinating, 2",
                 "mount disk", "maps        constraint @region:IS", "http.compression=True: settings", "companion proxy",
-                "not mapped  gpus", "persistent.maxSize", "cluster switch rooms"});
+                "not mapped  gpus", "persistent.maxSize", "cluster follower switch rooms"});
   EXPECT_THAT(report_text(both.clusters[1]), HasSubstr("not mapped  setting xpack.notification"));
   EXPECT_THAT(report_text(both.clusters[1]), Not(HasSubstr("env xpack")));
   expect_lines(report_text(both.left_out), {"no single cluster", "is suspended", "is not recognised"});
@@ -116,7 +117,7 @@ TEST(MarathonImport, FlatAndRepeatedNamesGiveDistinctClusters) {
 TEST(MarathonImport, AFarNewerVersionTakesTheDataButNoSettings) {
   const Proposal logs = imported(fixture("groups-1.1"), {.version = "8.19.0"})->clusters.at(0);
   EXPECT_TRUE(logs.create.spec().node_groups(0).settings().empty());
-  expect_lines(report_text(logs), {"another major version", "esaas cluster copy"});
+  expect_lines(report_text(logs), {"another major version", "esaas cluster follower create"});
   EXPECT_EQ(std::ranges::count(logs.companions, "kibana", &CompanionRequest::group), 1);
 }
 

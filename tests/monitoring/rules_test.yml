@@ -543,7 +543,7 @@ tests:
         eval_time: 90m
         exp_alerts:
           - exp_labels: {severity: critical}
-            exp_annotations: {summary: 'A Kubernetes has not answered for 2 minutes. Its failed nodes are not replaced. Run `esaas platforms`.'}
+            exp_annotations: {summary: 'A Kubernetes has not answered for 2 minutes. Its failed nodes are not replaced. Run `esaas installation show --platforms`.'}
   - interval: 1m
     input_series:
       - {series: 'esaas_platforms_disconnected', values: 1x90}
@@ -650,7 +650,7 @@ tests:
         eval_time: 90m
         exp_alerts:
           - exp_labels: {severity: critical}
-            exp_annotations: {summary: 'No controller has led for 1 minute. Check Kafka, and run `esaas controllers`.'}
+            exp_annotations: {summary: 'No controller has led for 1 minute. Check Kafka, and run `esaas installation show --controllers`.'}
   - interval: 1m
     input_series:
       - {series: 'esaas_ha_has_leader', values: 0x89 1}
@@ -667,7 +667,7 @@ tests:
         eval_time: 10m
         exp_alerts:
           - exp_labels: {severity: critical}
-            exp_annotations: {summary: 'Kafka has lost part of the event log, or its settings let it. Nothing is written. Run `esaas controllers`, then `esaas log refill`.'}
+            exp_annotations: {summary: 'Kafka has lost part of the event log, or its settings let it. Nothing is written. Run `esaas installation show --controllers`, then `esaas log refill`.'}
 
   - interval: 1m
     input_series:
@@ -677,7 +677,7 @@ tests:
         eval_time: 90m
         exp_alerts:
           - exp_labels: {severity: warning}
-            exp_annotations: {summary: 'No standby could take over from the leader. Run `esaas controllers`.'}
+            exp_annotations: {summary: 'No standby could take over from the leader. Run `esaas installation show --controllers`.'}
   - interval: 1m
     input_series:
       - {series: 'esaas_ha_standbys', values: 1x90}

@@ -77,9 +77,10 @@ TEST(UpgradeObstacles, AreAllOldIndicesByTheVersionThatCreatedThem) {
       "6.8.23");
   EXPECT_THAT(
       found,
-      ElementsAre("Index c was created by Elasticsearch 2.3.3; Indices a, d (closed) were created by "
-                  "Elasticsearch 2.4.6: 6.8.23 cannot read them. Reindex each into a new index, or "
-                  "delete it; a closed one must be opened first. `esaas cluster copy` reindexes a whole cluster."));
+      ElementsAre(
+          "Index c was created by Elasticsearch 2.3.3; Indices a, d (closed) were created by "
+          "Elasticsearch 2.4.6: 6.8.23 cannot read them. Reindex each into a new index, or "
+          "delete it; a closed one must be opened first. `esaas cluster follower create` reindexes a whole cluster."));
   EXPECT_THAT(upgrade_obstacles(cluster_of("5.6.16"), seen({index("b", k5616)}), "6.8.23"), IsEmpty());
 }
 

@@ -325,7 +325,7 @@ groups:
         for: 2m
         labels: {severity: critical}
         annotations:
-          summary: 'A Kubernetes has not answered for 2 minutes. Its failed nodes are not replaced. Run `esaas platforms`.'
+          summary: 'A Kubernetes has not answered for 2 minutes. Its failed nodes are not replaced. Run `esaas installation show --platforms`.'
       - alert: EsaasIsolationNotEnforced
         expr: esaas_agents_not_enforcing > 0
         for: 30m
@@ -337,18 +337,18 @@ groups:
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: 'No controller has led for 1 minute. Check Kafka, and run `esaas controllers`.'
+          summary: 'No controller has led for 1 minute. Check Kafka, and run `esaas installation show --controllers`.'
       - alert: EsaasLogInDanger
         expr: max(esaas_ha_halted) == 1
         labels: {severity: critical}
         annotations:
-          summary: 'Kafka has lost part of the event log, or its settings let it. Nothing is written. Run `esaas controllers`, then `esaas log refill`.'
+          summary: 'Kafka has lost part of the event log, or its settings let it. Nothing is written. Run `esaas installation show --controllers`, then `esaas log refill`.'
       - alert: EsaasNoStandby
         expr: max(esaas_ha_standbys) == 0
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: 'No standby could take over from the leader. Run `esaas controllers`.'
+          summary: 'No standby could take over from the leader. Run `esaas installation show --controllers`.'
       - alert: EsaasStandbyLags
         expr: esaas_ha_lag_seconds > 30 and on () max(esaas_ha_has_leader) == 1
         for: 5m

@@ -1,5 +1,5 @@
 # An example for /etc/prometheus/prometheus.yml. Prometheus and Alertmanager share one token, which their user must be able to read:
-#   esaas token issue viewer --service alertmanager --out /etc/prometheus/esaas-token
+#   esaas token create viewer --service alertmanager --out /etc/prometheus/esaas-token
 # It expires after 90 days unless --expires-at says otherwise.
 global:
   scrape_interval: 30s  # as monitoring.interval_s

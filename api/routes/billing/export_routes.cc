@@ -246,7 +246,7 @@ Answer answer_workbook(const Call& call, std::shared_ptr<Reading> reading) {
   if (!reading->file->at_end()) {
     co_return fail(ErrorCode::kInvalidArgument,
                    "format: the workbook would have more than " + std::to_string(kWorkbookRowsMax) +
-                       " rows; choose fewer days or one tenant, or use esaas export usage --format xlsx",
+                       " rows; choose fewer days or one tenant, or use esaas usage --export --format xlsx",
                    "format", "workbook_rows_max");
   }
   std::function<Result<std::string>()> write = [reading] { return workbook_of(reading->page, {"from", "to"}); };

@@ -142,7 +142,8 @@ asio::awaitable<Result<http::Response>> forward(std::shared_ptr<http::Exchange> 
     // Not the cause, which names secrets and topics: the caller is not known yet.
     if (peers.self().is_halted)
       refusal.detail =
-          "nothing was changed: the controllers have stopped writing to protect the log. `esaas controllers` says why";
+          "nothing was changed: the controllers have stopped writing to protect the log. `esaas installation show "
+          "--controllers` says why";
     co_return std::unexpected(std::move(refusal));
   }
   auto upstream = std::static_pointer_cast<Upstream>(std::exchange(exchange->upstream, nullptr));

@@ -90,7 +90,7 @@
     summary: Get a proof that an event is covered by a signed digest
     description: |
       404 with the rule `in_a_digest` while no digest is over it. How it is checked, and what is signed, is in
-      store/digests/format.md; `esaas digest check-proof` does it with the key's public half alone.
+      store/digests/format.md; `esaas log verify --proof` does it with the key's public half alone.
     x-roles: VOA
     parameters: [at]
     responses:

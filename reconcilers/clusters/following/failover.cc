@@ -72,11 +72,13 @@ Failover judge_failover(const View& view, Draft& draft) {
     const std::string lacks = complete_at ? "may lack the writes since " + to_rfc3339(*complete_at) + ", more than " +
                                                 to_text(lag_max) + " before its source fell silent"
                                           : "is not known to have been complete";
-    draft.hold(rule::kStandbyIsBehind, "",
-               {fmt::format("The standby {1}, so it does not take over by itself. To accept that: esaas cluster switch "
-                            "{0} --force --confirm {0}",
-                            view.cluster().name(), lacks),
-                {}});
+    draft.hold(
+        rule::kStandbyIsBehind, "",
+        {fmt::format(
+             "The standby {1}, so it does not take over by itself. To accept that: esaas cluster follower switch "
+             "{0} --force --confirm {0}",
+             view.cluster().name(), lacks),
+         {}});
     return {};
   }
   if (down_for < kFailoverPatience || !has_answered_since(view, view.now() - down_for)) {

@@ -197,14 +197,14 @@ class Follower {
   [[nodiscard]] std::string way_without_source() const {
     if (next_.stage() != model::COPY_STAGE_FOLLOWING || is_of_url() || model::is_known(view_.source()->health()))
       return {};
-    return fmt::format("\nTo go on without the source: esaas cluster switch {0} --force --confirm {0}",
+    return fmt::format("\nTo go on without the source: esaas cluster follower switch {0} --force --confirm {0}",
                        view_.cluster().name());
   }
 
   /// A failure is known until the next attempt has ended, which for a first copy may take hours.
   [[nodiscard]] std::string long_attempt() const {
     if (next_.stage() != model::COPY_STAGE_COPYING || view_.now() < report_->ended_at + 3 * kRetryPause) return {};
-    return "\nAnother attempt is under way; `esaas cluster following` shows how far it is.";
+    return "\nAnother attempt is under way; `esaas cluster show --follower` shows how far it is.";
   }
 
   /// Orders the stage's work once more, after a pause.
@@ -401,9 +401,9 @@ class Follower {
     if ((result.differences.empty() && result.obstacles.empty() && result.troubles.empty()) || accepts_differences())
       return true;
     enter(fallback, summary_of(result));
-    operation_->fail(
-        fmt::format("{} The copy keeps following; `esaas cluster switch {} --accept-differences` switches anyway.\n{}",
-                    summary_of(result), view_.cluster().name(), fmt::join(next_.findings(), "\n")));
+    operation_->fail(fmt::format(
+        "{} The copy keeps following; `esaas cluster follower switch {} --accept-differences` switches anyway.\n{}",
+        summary_of(result), view_.cluster().name(), fmt::join(next_.findings(), "\n")));
     return false;
   }
 
@@ -512,9 +512,10 @@ class Follower {
       draft_.check_soon();
       return hold(
           kCopyIsStalled,
-          fmt::format("{0} cannot be marked as the leader: {2} (If it is lost: esaas cluster release {1} --detach "
-                      "--confirm {1})",
-                      next_.source(), view_.cluster().name(), report_->result.error().detail));
+          fmt::format(
+              "{0} cannot be marked as the leader: {2} (If it is lost: esaas cluster follower delete {1} --detach "
+              "--confirm {1})",
+              next_.source(), view_.cluster().name(), report_->result.error().detail));
     }
     if (view_.now() < from_us(next_.since_at_us()) + kProxiesMoveWithin) return draft_.check_soon();
     draft_.hold(

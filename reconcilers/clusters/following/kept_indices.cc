@@ -30,8 +30,8 @@ void reconcile_restore_of_index(const View& view, Draft& draft, const state::Ope
   if (result == nullptr || !result->restored || result->restored_for != record.id()) return draft.check_soon();
   const std::string& source = view.cluster().following().source();
   if (!*result->restored) {
-    return operation.fail("It stays kept, and is served again after `esaas cluster switch " + view.cluster().name() +
-                          "`. " + result->restored->error().detail);
+    return operation.fail("It stays kept, and is served again after `esaas cluster follower switch " +
+                          view.cluster().name() + "`. " + result->restored->error().detail);
   }
   operation.note(action::kEndKeeping, kept_ended(name, "It is restored to " + source + "."));
   if (name.starts_with(".ds-"))

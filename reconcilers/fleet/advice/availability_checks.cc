@@ -31,7 +31,8 @@ void cluster_silent(Exam& exam) {
       .figure = "silent_for",
       .show = as_time,
       .cause = "The cluster has not reported its health for {1}.",
-      .remedy = "Check that a majority of the masters runs: see `esaas cluster nodes` and `esaas cluster logs`."};
+      .remedy =
+          "Check that a majority of the masters runs: see `esaas cluster show --nodes` and `esaas cluster logs`."};
   exam.judge_cluster(rule, ms_in(exam, model::HEALTH_STATUS_UNKNOWN));
 }
 

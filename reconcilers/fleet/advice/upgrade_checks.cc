@@ -19,7 +19,7 @@ bool is_of_older_major(const IndexFacts& index, std::string_view version) {
 void old_indices(Exam& exam) {
   const Rule rule{.severity = kInfo,
                   .cause = "Index {0} was created by an earlier major version, and blocks the next major upgrade.",
-                  .remedy = "Reindex or delete it. `esaas cluster copy` reindexes a whole cluster.",
+                  .remedy = "Reindex or delete it. `esaas cluster follower create` reindexes a whole cluster.",
                   .includes_all = true};
   exam.judge_indices(rule, [&](const IndexFacts& index) {
     return index.created_version > 0 && is_of_older_major(index, exam.cluster.spec().version());

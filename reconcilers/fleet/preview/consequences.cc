@@ -424,7 +424,7 @@ Sentences of_url(const state::Cluster& cluster, const model::Request& request, c
     add_sentence(sentences, "The source is only read. Its users, roles and write blocks are not copied.");
   }
   if (request.copy().standby())
-    add_sentence(sentences, "It keeps following until `esaas cluster switch " + cluster.name() + "`.");
+    add_sentence(sentences, "It keeps following until `esaas cluster follower switch " + cluster.name() + "`.");
   add_sentence(sentences, "ESaaS cannot stop the writers of the source. The last pass waits until you have:");
   add_sentence(sentences,
                "1. stopped every program that writes there, since a write block does not cover new indices;");

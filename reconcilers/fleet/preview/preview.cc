@@ -182,8 +182,7 @@ class Previewer {
     }
     if (!outlook->open.empty()) {
       return would_fail("It would fail, because index " + outlook->open +
-                        " is open. Close it first: esaas cluster indices close " + before_.name() + " " +
-                        outlook->open);
+                        " is open. Close it first: esaas cluster index close " + before_.name() + " " + outlook->open);
     }
     for (const std::string& index : outlook->closed) impact_.delete_for_good("index", index);
     if (!outlook->closed.empty())

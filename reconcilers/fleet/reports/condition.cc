@@ -23,7 +23,7 @@ constexpr auto kConditionTypes = [] {
       {kLogUnwritable, "log_unwritable", kCritical, kStopsWork, {"Free some space on the disk of data_dir."}, "log"},
       /// Mesos or a Kubernetes does not answer.
       {kPlatformDisconnected, "platform_disconnected", kCritical, kStopsWork,
-       {"Running nodes go on. A platform administrator has to restore the connection.", "esaas platforms"}},
+       {"Running nodes go on. A platform administrator has to restore the connection.", "esaas installation show --platforms"}},
       /// The controller [cannot plan](operate.md#faults-of-the-controller) the cluster.
       {kSetAside, "set_aside", kCritical, kStopsWork,
        {"Report this fault of the controller. After a hang, a platform administrator reinstates the cluster."}},
@@ -41,7 +41,7 @@ constexpr auto kConditionTypes = [] {
        {"Read the node's log, and correct its configuration or size.", "esaas cluster logs {cluster}"}},
       /// The cluster does not report its health.
       {kSilent, "silent", kCritical, kReports,
-       {"Check that its nodes run, and read the logs of its masters.", "esaas cluster nodes {cluster}"}},
+       {"Check that its nodes run, and read the logs of its masters.", "esaas cluster show --nodes {cluster}"}},
       /// A member has dropped out. Info during an operation.
       {kNodeDown, "node_down", kWarning, kReports,
        {"It is started again by itself. If it stays down, check its machine.", "esaas why node {cluster} {node}"}},
@@ -56,7 +56,7 @@ constexpr auto kConditionTypes = [] {
         "esaas why cluster {cluster}"}},
       /// A recovery or a snapshot makes no progress.
       {kTransferStalled, "transfer_stalled", kWarning, kReports,
-       {"Check the disks, the network and the master's log.", "esaas cluster nodes {cluster}"}},
+       {"Check the disks, the network and the master's log.", "esaas cluster show --nodes {cluster}"}},
       /// The last scheduled snapshot failed.
       {kSnapshotFailed, "snapshot_failed", kWarning, kReports,
        {"Check the repository. The next snapshot that succeeds ends this.",
@@ -67,7 +67,7 @@ constexpr auto kConditionTypes = [] {
         "esaas cluster timeline {cluster}"}, "repositories"},
       /// The engine differs from the [declared content](logs.md#declared-content).
       {kContentDrift, "content_drift", kWarning, kReports,
-       {"Put the declared content back, or declare what the engine has.", "esaas cluster content show {cluster}"}},
+       {"Put the declared content back, or declare what the engine has.", "esaas cluster show --content {cluster}"}},
       /// Another policy or a lifecycle rule is violated.
       {kPolicyViolated, "policy_violated", kWarning, kReports, {"Remove the cause, or change the policy."}},
       /// Kafka has dropped messages that an [indexer](indexer.md) had not read, within three days.
@@ -103,7 +103,7 @@ constexpr auto kConditionTypes = [] {
        {"Its nodes are being replaced. Return the agent when the machine is back.", "esaas agent list"}},
       /// With [several controllers](high-availability.md). Critical if Kafka has lost part of the log.
       {kControllerCannotLead, "controller_cannot_lead", kWarning, kReports,
-       {"Check Kafka, and that controller's log.", "esaas controllers"}, "kafka"},
+       {"Check Kafka, and that controller's log.", "esaas installation show --controllers"}, "kafka"},
       /// No controller could take over.
       {kNoStandby, "no_standby", kWarning, kReports, {"Start a second controller with the same [ha]."}, "standby"},
       /// The newest [backup of the log](backup.md#the-log) failed.

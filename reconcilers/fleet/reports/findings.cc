@@ -55,7 +55,7 @@ void add_silent_firewalls(const loop::Picture& fleet, const std::function<bool(c
     if (has_firewall(address)) continue;
     findings.push_back({"firewall", "",
                         "The agent at " + address + " has not had its firewall rules in force in the last 10 s.",
-                        "Run there, as root: esaas firewall --address " + address +
+                        "Run there, as root: esaas agent firewall --address " + address +
                             " --admit CONTROLLERS_NETWORK --ports MESOS_PORTS"});
   }
 }

@@ -39,7 +39,7 @@ void add_obstacles(HoldClasses& classes) {
   add({kWaitsForOffer, kWaitsForAnotherAgent, kWaitsForRoomToGrow, kAllMastersPlacedFirst, kNodesThatKeepDataFirst},
       {"Ask for fewer or smaller nodes, or add machines.", "esaas why cluster {cluster}"});
   add({kWaitsForOwnAgent, kWaitsForUnreachableTask, kWaitsForKeptVolume, kWaitsForNewestCopy},
-      {"Start the machine. If it never comes back, do what the message says.", "esaas cluster nodes {cluster}"});
+      {"Start the machine. If it never comes back, do what the message says.", "esaas cluster show --nodes {cluster}"});
   add({kWaitsAfterFailure, kWaitsForMaster, kWaitsForJoin, kLeavingNodeMustJoinToBeDrained, kCompanionDoesNotAnswer,
        kWaitsForRestartedNode, kRestartedNodesHaveJoined},
       traits_of(ConditionType::kNodeFails).remedy);

@@ -83,7 +83,7 @@ class NetworkTrial {
     if (es::kind_of_error(probe.why()) != es::ErrorKind::kProbeIsUnanswered) return give_up(probe.why());
     finish(model::OPERATION_STATUS_FAILED,
            fmt::format("{} Unless you open that way, create a cluster with --platform {}, and copy {} into it with "
-                       "esaas cluster copy.",
+                       "esaas cluster follower create.",
                        probe.why(), target_, view_.cluster().name()));
   }
 

@@ -56,11 +56,11 @@ void add_old_indices(const Observation& seen, const std::string& target, std::ve
                         names.size() == 1 ? "Index " + names.front() : "Indices " + listed(names, kIndicesShown),
                         names.size() == 1 ? "was" : "were", model::creator_of(version));
   }
-  obstacles.push_back(
-      fmt::format("{}: {} cannot read {}. Reindex each into a new index, or delete it{}. `esaas cluster copy` "
-                  "reindexes a whole cluster.",
-                  text, target, old.size() == 1 && old.begin()->second.size() == 1 ? "it" : "them",
-                  is_one_closed ? "; a closed one must be opened first" : ""));
+  obstacles.push_back(fmt::format(
+      "{}: {} cannot read {}. Reindex each into a new index, or delete it{}. `esaas cluster follower create` "
+      "reindexes a whole cluster.",
+      text, target, old.size() == 1 && old.begin()->second.size() == 1 ? "it" : "them",
+      is_one_closed ? "; a closed one must be opened first" : ""));
 }
 
 std::uint64_t shards_per_node(const Observation& seen) {
@@ -108,7 +108,8 @@ std::vector<std::string> upgrade_obstacles(const state::Cluster& cluster, const 
   const auto has_x_pack = [](const NodeInfo& node) { return node.attributes.contains("xpack.installed"); };
   if (!can::kFollowXPack.contains(target) && std::ranges::any_of(seen.node_infos, has_x_pack)) {
     obstacles.emplace_back(
-        "OpenSearch succeeds only the OSS build of Elasticsearch, and this one has X-Pack. Use `esaas cluster copy`.");
+        "OpenSearch succeeds only the OSS build of Elasticsearch, and this one has X-Pack. Use `esaas cluster follower "
+        "create`.");
   }
   return obstacles;
 }

@@ -97,25 +97,27 @@ class RefillCommand {
     std::vector<Presence> heard;
     std::string awaited;
     ESAAS_CHECK(
-        wait_until("the controllers do not come to an end: see `esaas controllers`", kWorkMax, [&]() -> Result<bool> {
-          heard = running();
-          if (!kafka::is_over(stragglers) && (heard.empty() || !loop::absent_controllers(heard).empty())) return false;
-          if (heard.empty()) {
-            return fail(ErrorCode::kConflict,
-                        "no controller runs on topic " + config_.topic +
-                            ". Start all of them: they write nothing while Kafka lacks a part of the log");
-          }
-          const auto busy = std::ranges::find_if(
-              heard, [](const Presence& one) { return one.has_copy() && !one.copy().is_compared(); });
-          if (busy != heard.end()) {
-            if (std::exchange(awaited, busy->controller()) != busy->controller())
-              progress_(awaited + " is reading the topic");
-            return false;
-          }
-          // Unless something else keeps them from it, which is not this command's to mend.
-          return std::ranges::any_of(heard, &Presence::is_halted) || has_leader() ||
-                 kafka::is_over(stragglers + config_.lease);
-        }));
+        wait_until("the controllers do not come to an end: see `esaas installation show --controllers`", kWorkMax,
+                   [&]() -> Result<bool> {
+                     heard = running();
+                     if (!kafka::is_over(stragglers) && (heard.empty() || !loop::absent_controllers(heard).empty()))
+                       return false;
+                     if (heard.empty()) {
+                       return fail(ErrorCode::kConflict,
+                                   "no controller runs on topic " + config_.topic +
+                                       ". Start all of them: they write nothing while Kafka lacks a part of the log");
+                     }
+                     const auto busy = std::ranges::find_if(
+                         heard, [](const Presence& one) { return one.has_copy() && !one.copy().is_compared(); });
+                     if (busy != heard.end()) {
+                       if (std::exchange(awaited, busy->controller()) != busy->controller())
+                         progress_(awaited + " is reading the topic");
+                       return false;
+                     }
+                     // Unless something else keeps them from it, which is not this command's to mend.
+                     return std::ranges::any_of(heard, &Presence::is_halted) || has_leader() ||
+                            kafka::is_over(stragglers + config_.lease);
+                   }));
     return heard;
   }
 
@@ -131,32 +133,34 @@ class RefillCommand {
     std::string step;
     kafka::Deadline heard_by = kafka::within(kPatience);
     kafka::Deadline at_work_by = kafka::within(2 * kPatience);
-    return wait_until(name + " has not finished yet: see `esaas controllers`", kWorkMax, [&]() -> Result<bool> {
-      const Gate gate = shared_.gate();
-      const auto presence = presence_of(name);
-      if (presence) heard_by = kafka::within(kPatience);
-      if (presence && presence->copy().filling() >= asked.refill().filling()) return true;
-      if (!gate.refill().refusal().empty()) {
-        return fail(ErrorCode::kConflict,
-                    gate.refill().refusal() + ". Run this again when all controllers run, or add --accept-loss", "",
-                    "refill_would_lose");
-      }
-      if (gate.has_refill() && gate.refill().filling() != asked.refill().filling()) {
-        return fail(ErrorCode::kConflict, "another refill has been asked for meanwhile");
-      }
-      if (kafka::is_over(heard_by)) {
-        return fail(ErrorCode::kConflict,
-                    name + " has fallen silent. It goes on when it is started; or run this again");
-      }
-      const bool works = presence && presence->has_refill_step();
-      if (works) at_work_by = kafka::within(2 * kPatience);
-      if (kafka::is_over(at_work_by)) {
-        return fail(ErrorCode::kConflict, name + " does not refill: Kafka may have lost the request. Run this again");
-      }
-      if (works && std::exchange(step, presence->refill_step()) != presence->refill_step())
-        progress_(name + ": " + step);
-      return false;
-    });
+    return wait_until(
+        name + " has not finished yet: see `esaas installation show --controllers`", kWorkMax, [&]() -> Result<bool> {
+          const Gate gate = shared_.gate();
+          const auto presence = presence_of(name);
+          if (presence) heard_by = kafka::within(kPatience);
+          if (presence && presence->copy().filling() >= asked.refill().filling()) return true;
+          if (!gate.refill().refusal().empty()) {
+            return fail(ErrorCode::kConflict,
+                        gate.refill().refusal() + ". Run this again when all controllers run, or add --accept-loss", "",
+                        "refill_would_lose");
+          }
+          if (gate.has_refill() && gate.refill().filling() != asked.refill().filling()) {
+            return fail(ErrorCode::kConflict, "another refill has been asked for meanwhile");
+          }
+          if (kafka::is_over(heard_by)) {
+            return fail(ErrorCode::kConflict,
+                        name + " has fallen silent. It goes on when it is started; or run this again");
+          }
+          const bool works = presence && presence->has_refill_step();
+          if (works) at_work_by = kafka::within(2 * kPatience);
+          if (kafka::is_over(at_work_by)) {
+            return fail(ErrorCode::kConflict,
+                        name + " does not refill: Kafka may have lost the request. Run this again");
+          }
+          if (works && std::exchange(step, presence->refill_step()) != presence->refill_step())
+            progress_(name + ": " + step);
+          return false;
+        });
   }
 
   const HaConfig& config_;

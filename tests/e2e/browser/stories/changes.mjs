@@ -161,7 +161,7 @@ export default {
 
   async "learn why it cannot move to Kubernetes"() {
     await change("Move");
-    await operator.page.getByText("esaas cluster copy").first().waitFor();
+    await operator.page.getByText("esaas cluster follower create").first().waitFor();
     await operator.look("move");
   },
 
