@@ -4,7 +4,7 @@
 #
 # tests/tidy checks the arrows. Why the build is laid out as it is: core/decisions/0043.
 cmake_minimum_required(VERSION 3.25)
-project(esaas VERSION 0.2.0 LANGUAGES CXX)
+project(esaas VERSION 0.3.0 LANGUAGES CXX)
 
 set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)

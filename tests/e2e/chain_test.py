@@ -1,9 +1,9 @@
-"""chain_test.py ESAAS [kill]: clusters that go through every supported version, on the embedded Mesos: three nodes from 2.3.3 and
+"""chain_test.py ESAAS: clusters that go through every supported version, on the embedded Mesos: three nodes from 2.3.3 and
 one node from 2.4.6, both to 7.17.28.
 
 Each has an index with replicas and one without, settings that a later version does not know, and all its documents after each
 step. Indices that are too old for the next version are named together, by the dry run and by the refusal, and are copied to new
-ones as a user would. After each step a setting can be changed at once, and nothing of the upgrade is left in force. With `kill` the
+ones as a user would. After each step a setting can be changed at once, and nothing of the upgrade is left in force. The
 controller is killed with -9 in the middle of each step.
 """
 
@@ -125,8 +125,7 @@ class Chain(Killing):
 
 
 def main():
-    binary, *kills = sys.argv[1:]
-    esaas = Installation(binary, first_agent_address="127.0.61.11", version=VERSIONS[0], other_versions=VERSIONS[1:])
+    esaas = Installation(sys.argv[1], first_agent_address="127.0.61.11", version=VERSIONS[0], other_versions=VERSIONS[1:])
     try:
         esaas.start()
         esaas.run("tenant", "create", "shop")
@@ -135,9 +134,8 @@ def main():
         one.create()
         for target in VERSIONS[1:]:
             steps = [(chain, chain.begin_step(target)) for chain in (three, one) if chain.version != target]
-            if kills == ["kill"]:
-                three.in_step(three.before)
-                three.kill_controller()
+            three.in_step(three.before)
+            three.kill_controller()
             for chain, operation in steps:
                 chain.end_step(operation, target)
     finally:

@@ -25,10 +25,10 @@ profile = "small"
 
 
 class Release:
-    def __init__(self, lab, name, values):
-        self.lab, self.name = lab, name
+    def __init__(self, lab, name, values, chart=None, binary=BINARY):
+        self.lab, self.name, self.binary = lab, name, binary
         self.notes = lab.install_chart({"namespacePrefix": name, "plainHttp": True, "config": engine_table("2.3.3"),
-                                        "platform": {"limits_cpu": False}, "resources": {"requests": {"cpu": "50m"}}, **values}, release=name).stdout
+                                        "platform": {"limits_cpu": False}, "resources": {"requests": {"cpu": "50m"}}, **values}, name, chart).stdout
         self.wait_ready()
         tokens = (self.kubectl("exec", pod, "--", "cat", "/var/lib/esaas/data/admin-token", check=False).stdout for pod in self.pods())
         self.token = lab.root / f"{name}.token"
@@ -47,7 +47,7 @@ class Release:
 
     def esaas(self, *words, check=True):
         environment = {**os.environ, "ESAAS_SERVER": f"http://{self.address}:9080", "ESAAS_TOKEN_FILE": str(self.token)}
-        done = subprocess.run([BINARY, *words], env=environment, capture_output=True, text=True, timeout=400, check=False)
+        done = subprocess.run([self.binary, *words], env=environment, capture_output=True, text=True, timeout=400, check=False)
         assert done.returncode == 0 or not check, done.stdout + done.stderr
         return done
 

@@ -1,8 +1,9 @@
-"""ha_versions_test.py ESAAS: this version beside the first one that knew [ha]. An upgrade as the manual has it and the way back,
-under writes; each version leads, follows, forwards to and seeds the other."""
+"""ha_versions_test.py ESAAS [COMMIT]: this version beside that one, or the first one that knew [ha]. An upgrade as the manual has it
+and the way back, under writes; each version leads, follows, forwards to and seeds the other. Past usage keeps its bytes."""
 
 import shutil
 import sys
+from datetime import UTC, datetime
 
 from ha_clients import last_seq, own_log
 from ha_lab import LoopbackLab
@@ -13,9 +14,9 @@ FIRST_WITH_HA = "2976dd3750a2"
 
 
 class Versions(HaStory):
-    def __init__(self, lab, old):
+    def __init__(self, lab, commit):
         super().__init__(lab)
-        self.old, self.new = old, lab.binary
+        self.commit, self.old, self.new = commit, fetched_tool("earlier", commit) / "esaas", lab.binary
 
     def replace(self, controller, binary, wipe=False):
         controller.stop()
@@ -43,7 +44,8 @@ class Versions(HaStory):
         planned = standby.json("plan", "--data-dir", standby.data, check=False)  # it exits with 1 if it would act
         assert planned["last_seq"] >= through and planned["moments_at_rest"] > 0, planned
         # The one intended difference: this version stores no quorum for a single master, because a second one would inherit it.
-        assert [(each["cluster"], each["action"]) for each in planned["actions"]] == [(created, "set_minimum_master_nodes")], planned
+        intended = [(created, "set_minimum_master_nodes")] if self.commit == FIRST_WITH_HA else []
+        assert [(each["cluster"], each["action"]) for each in planned["actions"]] == intended, planned
         standby.start()
         self.wait_until_all_can_lead()
 
@@ -65,9 +67,13 @@ class Versions(HaStory):
         for each in self.lab.controllers:
             each.binary, each.more = self.old, "[store]\nsnapshot_events = 100\n"
         self.lab.start_controllers()
+        began = datetime.now(UTC)
         first.run("tenant", "create", "shop")
         first.run("operation", "wait", first.create_cluster("search", 1), "--timeout", 240)
         self.pids = self.lab.node_pids()
+        export = ("export", "usage", "--format", "csv", "--from", f"{began:%FT%TZ}", "--to", f"{datetime.now(UTC):%FT%TZ}")
+        usage = first.run(*export).stdout
+        assert "search" in usage, usage
         with self.under_writes("search", "there and back") as all_write:
             self.replace(second, self.new, wipe=True)
             self.replace(third, self.new)
@@ -75,6 +81,8 @@ class Versions(HaStory):
             first.stop()
             assert self.lab.leader().binary == self.new
             first.start()
+            self.replace(first, self.new)
+            assert all(each.run(*export).stdout == usage for each in self.lab.controllers)
             self.replace(first, self.old, wipe=True)
             self.work_together("third")
             for each in (second, third):
@@ -91,7 +99,6 @@ class Versions(HaStory):
 
 
 if __name__ == "__main__":
-    earlier = fetched_tool("earlier", FIRST_WITH_HA) / "esaas"
     with LoopbackLab(sys.argv[1], "127.0.163.11", controllers=3, ha=QUICK) as lab:
-        Versions(lab, earlier).run()
+        Versions(lab, *sys.argv[2:] or [FIRST_WITH_HA]).run()
     print("1 passed, 0 failed")

@@ -25,6 +25,7 @@ from ports import free_port  # noqa: E402
 
 TOP = Path(__file__).resolve().parents[2]
 SKIPPED = 77
+LAST_RELEASE = "8595d5b"
 CRASHES = (-signal.SIGABRT, -signal.SIGBUS, -signal.SIGILL, -signal.SIGSEGV)
 
 # Most stories hand their nodes files from anywhere, or ask the embedded Mesos themselves.

@@ -29,5 +29,4 @@ endforeach()
 
 # Made of the API's own description by public generators.
 story(generated_client stories generated_client)
-story(schemathesis stories schemathesis 10)
-story(schemathesis_at_length faults schemathesis 100)
+story(schemathesis faults schemathesis 100)

@@ -54,8 +54,9 @@ def make_system_with_packages(folder, build):
     return root
 
 
-def run_in(root, *words):
-    """In namespaces of its own, so that nothing of it outlives the command. It has this machine's network."""
-    subprocess.run(["unshare", "--mount", "--pid", "--fork", "--kill-child", "/bin/sh", "-c", ENTER, root, *words], check=True, timeout=800,
+def run_in(root, *words, has_network=True):
+    """In namespaces of its own, so that nothing of it outlives the command. It has this machine's network, or only a loopback."""
+    shell = ["/bin/sh", "-c", ENTER] if has_network else ["--net", "/bin/sh", "-c", "ip link set lo up && " + ENTER]
+    subprocess.run(["unshare", "--mount", "--pid", "--fork", "--kill-child", *shell, root, *words], check=True, timeout=800,
                    env={**os.environ, "PATH": "/usr/sbin:/usr/bin:/sbin:/bin", "DEBIAN_FRONTEND": "noninteractive",
                         "ASAN_OPTIONS": os.environ.get("ASAN_OPTIONS", "") + ":log_path=stderr"})  # a file would go with the root

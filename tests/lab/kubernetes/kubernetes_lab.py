@@ -175,8 +175,8 @@ class KubernetesLab:
     def kubectl(self, *words, **options):
         return self.run("kubectl", *words, **options)
 
-    def install_chart(self, values, release="esaas"):
-        return self.run("helm", "upgrade", "--install", release, TOP / "api/package/chart", "--namespace=search", "--create-namespace",
+    def install_chart(self, values, release="esaas", chart=None):
+        return self.run("helm", "upgrade", "--install", release, chart or TOP / "api/package/chart", "--namespace=search", "--create-namespace",
                         "--values=-", input=json.dumps({"image": IMAGE, **values}))
 
     def close(self):

@@ -34,8 +34,11 @@ class Provisioner:
         while not self._stopping.wait(0.2):
             with contextlib.suppress(OSError, Refused, ValueError, http.client.HTTPException):  # the next watch shows all anew
                 for item in self.api.watch(path):
-                    with contextlib.suppress(Refused):  # it is done already
+                    try:
                         tend(item)
+                    except Refused as refusal:
+                        if refusal.status not in (404, 409):  # those say that it is done already
+                            raise
 
     def _tend_claim(self, claim):
         meta, spec, status = claim["metadata"], claim["spec"], claim["status"]
