@@ -10,6 +10,7 @@
 #include "core/model/capabilities.h"
 #include "core/model/companion_kind.h"
 #include "core/model/wildcard.h"
+#include "core/state/companions.h"
 #include "core/state/fleet_state.h"
 
 namespace esaas::definition {
@@ -116,11 +117,13 @@ Result<json::value> ready_pipeline(const std::string& format, const std::string&
 Result<json::object> patch_for(const LogSetup& setup, const model::ClusterSpec& spec) {
   ESAAS_TRY(const json::value pipeline, ready_pipeline(setup.format, spec.version()));
   json::object content{{"alias/" + setup.name, json::object{{"rollover", true}}}};
+  const auto declares = [&](model::ContentKind kind) {
+    return std::ranges::any_of(spec.content().items(), [&](const model::ContentItem& item) {
+      return item.kind() == kind && item.name() == setup.name;
+    });
+  };
   // For an indexer that exists, what is not named stays.
-  const bool is_new = std::ranges::none_of(spec.content().items(), [&](const model::ContentItem& item) {
-    return item.kind() == model::CONTENT_KIND_ALIAS && item.name() == setup.name;
-  });
-  if (is_new || !pipeline.is_null()) add_setup_template(setup, spec.version(), content);
+  if (!declares(model::CONTENT_KIND_ALIAS) || !pipeline.is_null()) add_setup_template(setup, spec.version(), content);
   json::object rule;
   if (std::ranges::count(spec.lifecycle().rules(), setup.name, &model::LifecycleRule::indices) == 0)
     rule = {{"rollover_after_s", kSetupRolloverS}, {"rollover_mib", kSetupRolloverMib}};
@@ -131,6 +134,9 @@ Result<json::object> patch_for(const LogSetup& setup, const model::ClusterSpec& 
   if (!pipeline.is_null()) {
     content["pipeline/" + setup.name] = pipeline;
     parameters["pipeline"] = setup.name;
+  } else if (group != nullptr && state::parameter_of(group->companion(), "pipeline") == setup.name &&
+             !declares(model::CONTENT_KIND_PIPELINE)) {
+    parameters["pipeline"] = nullptr;  // the engine has refused that of an earlier set-up
   }
   if (!setup.charset.empty()) parameters["charset"] = setup.charset;
   const json::object kafka{{"name", setup.kafka}, {"topics", json::array(setup.topics.begin(), setup.topics.end())}};

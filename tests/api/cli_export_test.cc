@@ -193,7 +193,9 @@ TEST_F(CliExport, BillsAreShownInTheTerminal) {
   EXPECT_THAT(esaas({"bill", "show"}).out, testing::ContainsRegex(" 25\\.00 [0-9 ]* 20\\.000 +1\\.25\n"));
   EXPECT_THAT(esaas({"bill", "rate"}).out, HasSubstr("shop"));
   esaas({"bill", "credit", "shop", "4.10", "--currency", "CNY", "--text", "-1+1", "--reason", "outage"});
-  const std::string table = esaas({"-o", "csv", "bill", "show"}).out;
+  const auto as_csv = esaas({"-o", "csv", "bill", "show"});
+  EXPECT_THAT(as_csv.err, testing::Not(HasSubstr("no effect")));
+  const std::string& table = as_csv.out;
   EXPECT_THAT(table, testing::StartsWith("CLUSTER,KIND,"));
   EXPECT_THAT(table, testing::ContainsRegex(",'-1\\+1,-4\\.10,.*,shop,2016-10,CNY\r\n"));
   api_.front.later = std::chrono::days{40};

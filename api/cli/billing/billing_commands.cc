@@ -209,6 +209,7 @@ int print_bills(const Session& session, const std::string& target) {
     std::cerr << cell(bill.as_object(), "tenant") << ": " << cell(bill.as_object(), "warning") << "\n";
   }
   if (session.output == "csv") {
+    session.use->format = true;
     std::cout << bills_as_csv(*items);
     return kSuccess;
   }

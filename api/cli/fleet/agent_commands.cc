@@ -90,6 +90,7 @@ int print_agents(const Session& session, const std::string& only) {
     return kSuccess;
   }
   bool is_known = only.empty();
+  if (is_known && agents->empty()) std::cerr << "esaas: no agent has a node; `esaas capacity` lists all agents\n";
   for (const json::value& each : *agents) {
     const json::object& agent = each.as_object();
     const std::string id = std::string(string_at(agent, {"agent_id"}));
