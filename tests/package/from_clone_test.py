@@ -9,7 +9,7 @@ import sys
 import tempfile
 from pathlib import Path
 
-from bare_debian import HAS_JAVA_17, JAVA_17, make_system, run_in
+from bare_debian import JAVA_17, make_system, run_in
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "e2e"))
 from installation import TOP, fetched_tool, skip  # noqa: E402
@@ -55,8 +55,7 @@ def main():
         package = build_package(Path(scratch) / "clone")
         make_system(root)
         shutil.copy(package, root / "esaas.deb")
-        java = "openjdk-17-jre-headless" if HAS_JAVA_17 else ""
-        run_in(root, "/bin/sh", "-ec", f"apt-get -qq update; apt-get -qq install -y --no-install-recommends /esaas.deb {java} >/dev/null")
+        run_in(root, "/bin/sh", "-ec", "apt-get -qq update; apt-get -qq install -y -o APT::Install-Recommends=true /esaas.deb >/dev/null")
         add_engine(root)
         paste_tutorial(root)
     print("1 passed, 0 failed")
