@@ -108,7 +108,7 @@ class SlowCluster(LargeCluster):
         for name in ("logs-2020.01.01", "logs-2020.01.02", "single"):
             self.create_index(name, 1, {}, number_of_replicas=int(name != "single"))
         self.do("policies", "--replicas-min", "1", "--correct", "--snapshots-to", "backup", "--every", "1h", "--drill-every", "1d")
-        self.do("lifecycle set", "logs-*", "--delete-after", "30d", "--confirm", self.name)
+        self.do("lifecycle set", "logs-*", "--delete-after", "30d", "--spare-for", "0s", "--confirm", self.name)
         self.esaas.wait("the old index is deleted", lambda: "logs-2020.01.01" not in self.index_names())
         self.esaas.wait("the replica is added", lambda: len(self.ask("/_cat/shards/single?format=json")) == 2)
 
