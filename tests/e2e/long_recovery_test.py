@@ -37,6 +37,8 @@ class LongRecovery(LargeCluster):
         os.kill(pid, signal.SIGSTOP)
         enough = self.writer.acknowledged + (100 if self.is_old else 300)
         self.esaas.wait("it has missed writes", lambda: self.writer.acknowledged > enough, timeout=300)
+        another = self.known[list(before).index(node) - 1]
+        ask(another, "/documents/_flush", method="POST", timeout=300)  # else a synced flush would spare it the copy
         os.kill(pid, signal.SIGCONT)
         self.esaas.wait("it recovers", lambda: "doing" in self.esaas.cluster(self.name), timeout=300)
         return node

@@ -20,6 +20,7 @@ slow_stories(slow-opensearch-3 opensearch-2.19.1 upgrade security)
 slow_stories(slow-opensearch-4 opensearch-2.19.1 fleet kept restart)
 real_size_story(slow_move slow slow_move 2.3.3)
 real_size_story(slow_take_over slow take_over 2.3.3 20)
+real_size_story(slow_take_over_secured slow-move-opensearch take_over_secured 20)
 real_size_story(slow_move_opensearch slow-move-opensearch slow_move opensearch-2.19.1)
 
 real_size_story(long_recovery slow long_recovery 2.3.3)

@@ -121,7 +121,7 @@ class SecuredTakeOver(ClusterStory):
         self.do("configure", "--group", "data", "plugins.security.audit.type=internal_opensearch",
                 "plugins.security.unsupported.restapi.allow_securityconfig_modification=true")
         operation = self.esaas.json("cluster", "move", self.name, "--platform", "mesos")["operation_id"]
-        self.esaas.run("cluster", "old-node", "wait", self.name, "os1", "--timeout", "300s", timeout=330)
+        self.esaas.run("cluster", "old-node", "wait", self.name, "os1", "--timeout", f"{300 * self.esaas.patience}s", timeout=330)
         self.esaas.kill()
         self.old.terminate()
         self.old.wait(60)
