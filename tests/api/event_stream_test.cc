@@ -3,6 +3,7 @@
 #include <boost/json/parse.hpp>
 
 #include <algorithm>
+#include <chrono>
 #include <map>
 #include <random>
 #include <thread>
@@ -58,9 +59,10 @@ class StreamClient {
     return block;
   }
 
-  /// The next event, past retries and heartbeats; seq 0 when the stream has ended.
+  /// The next event, past retries and heartbeats; seq 0 when the stream has ended, or has had no event for a minute.
   Streamed next() {
-    while (true) {
+    const auto deadline = std::chrono::steady_clock::now() + std::chrono::minutes{1};
+    while (std::chrono::steady_clock::now() < deadline) {
       const auto block = next_block();
       if (block.empty()) return {};
       if (block.find("event: ") == std::string::npos) continue;
@@ -72,6 +74,8 @@ class StreamClient {
       event.data = boost::json::parse(block.substr(data)).as_object();
       return event;
     }
+    ADD_FAILURE() << "The stream sends only heartbeats.";
+    return {};
   }
 
   TestResponse head;
@@ -88,15 +92,14 @@ TEST(EventStream, GivesEveryEventOnceAndInOrderWhileMoreAreWritten) {
   api.create_cluster("search");
   StreamClient stream(api, api.admin_token, "?from=1");
   EXPECT_EQ(stream.head.headers.at("content-type"), "text/event-stream");
-  std::thread writer([&api] { api.add_nodes("search", 500); });
-  const auto last = api.front.log.last_seq();
+  const auto last = api.front.log.last_seq() + 500;
+  const std::jthread writer([&api] { api.add_nodes("search", 500); });
   std::uint64_t expected = 1;
-  while (expected < last + 400) {
+  while (expected <= last) {
     const auto event = stream.next();
     ASSERT_EQ(event.seq, expected++);
     EXPECT_EQ(event.data.at("kind").as_string(), event.kind);
   }
-  writer.join();
 }
 
 TEST(EventStream, ManyReadersAtTheEndGetAllWhetherItTricklesOrFloods) {
