@@ -50,11 +50,17 @@ bool lists_one_that_left(const View& view) {
   });
 }
 
-event::Event intended(const std::vector<std::string>& names, const event::OwnersExclusions& owners) {
+event::Event intended(const View& view, const std::vector<std::string>& names, const event::OwnersExclusions& owners) {
   event::Event event;
   event::ExclusionsIntended& payload = *event.mutable_exclusions_intended();
   for (const std::string& name : names) payload.add_nodes(name);
   *payload.mutable_owners() = owners;
+  if (!view.cluster().has_outside() || owner_excludes_by_name(*view.fresh())) return event;
+  std::string& outside = *payload.mutable_outside_nodes();
+  for (const std::string& name : names) {
+    const Node* node = state::find_node(view.cluster(), name);
+    if (node == nullptr || state::is_outside(*node)) outside += (outside.empty() ? "" : ",") + name;
+  }
   return event;
 }
 
@@ -89,11 +95,12 @@ void reconcile_exclusions(const View& view, Draft& draft) {
   const bool is_borrowed = borrows_exclusions(cluster) || is_outdated;
   if (names.empty() && !is_borrowed) return;  // the setting is all the owner's
   if (view.fresh() == nullptr || (!is_borrowed && !knows_owners_settings(view))) return draft.check_soon();
+  if (cluster.has_outside() && !view.fresh()->persistent_settings) return draft.check_soon();
   if (names.empty() && lists_one_that_left(view)) return draft.check_soon();
   event::OwnersExclusions owners = owners_exclusions(view);
   const bool is_new = !std::ranges::equal(names, cluster.exclusions_intended());
   const bool is_confirmed = !names.empty() && std::ranges::equal(names, cluster.exclusions_applied());
-  const Shown in_force = shown(view, intended(names, owners).exclusions_intended());
+  const Shown in_force = shown(view, intended(view, names, owners).exclusions_intended());
   // An older program has not written down what the owner wants.
   const bool is_wish_new = cluster.has_owners_exclusions() ? !is_same_wish(owners, cluster.owners_exclusions())
                                                            : !is_same_wish(owners, event::OwnersExclusions{});
@@ -102,9 +109,9 @@ void reconcile_exclusions(const View& view, Draft& draft) {
   const bool is_unlogged = is_missing && !cluster.has_owners_exclusions();
   if (is_new || is_wish_new || is_outdated || is_unlogged || (!names.empty() && in_force == Shown::kInPart)) {
     owners.set_turn(owners.turn() + 1);
-    draft.act(action::kSetExclusions, intended(names, owners));
+    draft.act(action::kSetExclusions, intended(view, names, owners));
   } else if (is_missing) {
-    draft.repeat(intended(names, owners));
+    draft.repeat(intended(view, names, owners));
     draft.check_soon();
   }
 }

@@ -99,6 +99,8 @@ class TakeOver(ClusterStory):
         return [f"{one['place']['address']}:{one['place']['transport_port']}" for one in nodes if one["group"] != "proxy" and "place" in one]
 
     def return_unasked(self):
+        lasting = ask(self.proxy, "/_cluster/settings?flat_settings=true", timeout=30)["persistent"]
+        assert set(lasting["cluster.routing.allocation.exclude.name"].strip(",").split(",")) == set(self.old.hosts), lasting
         self.old.start("es-d0", self.seeds())
         self.esaas.wait("it is a member", lambda: self.old_nodes()["es-d0"] != "gone", 120)
         ask(self.proxy, "/more", {"settings": {"number_of_shards": 8}}, "PUT", timeout=60)

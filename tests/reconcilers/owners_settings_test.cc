@@ -21,6 +21,7 @@ using testing::Pair;
 
 constexpr const char* kNames = "cluster.routing.allocation.exclude._name";
 constexpr const char* kAddresses = "cluster.routing.allocation.exclude._ip";
+constexpr const char* kOutside = "cluster.routing.allocation.exclude.name";
 constexpr const char* kEnable = "cluster.routing.allocation.enable";
 
 /// A cluster whose Elasticsearch keeps the settings that it is given, as each version does.
@@ -93,12 +94,15 @@ class Owner {
     }
     bodies.push_back(es::setting_request(intent, scene.cluster.spec().version()).body);
     const auto body = boost::json::parse(bodies.back());
-    for (const auto& [key, value] : body.at("transient").as_object()) {
-      if (value.is_null()) {
-        EXPECT_FALSE(scene.cluster.spec().version().starts_with("2.")) << "2.x takes no null";
-        transient.erase(key);
-      } else {
-        transient[key] = value.as_string().c_str();
+    for (const auto& [scope, changes] : body.as_object()) {
+      Values& values = scope == "transient" ? transient : persistent;
+      for (const auto& [key, value] : changes.as_object()) {
+        if (value.is_null()) {
+          EXPECT_FALSE(scene.cluster.spec().version().starts_with("2.")) << "2.x takes no null";
+          values.erase(key);
+        } else {
+          values[key] = value.as_string().c_str();
+        }
       }
     }
     if (is_deaf) return false;
@@ -423,6 +427,42 @@ TEST(OwnersSettings, ANewControllerLetsACopyOfTheOwnersValueArriveFirst) {
   owner.scene.now += reconcile::kRequestLasts;
   owner.settle();
   EXPECT_EQ(owner.transient[kEnable], "all");
+}
+
+TEST(OwnersSettings, OldNodesStayExcludedOverARestartOfAllMasters) {
+  for (const char* version : {"2.3.3", "5.6.16", "7.17.28"}) {
+    Owner owner(version);
+    owner.persistent[kNames] = "data-0";
+    owner.scene.cluster.mutable_outside()->add_former_nodes()->set_name("old");
+    owner.leave("data-3");
+    owner.settle();
+    EXPECT_THAT(owner.persistent, ElementsAre(Pair(kNames, "data-0"), Pair(kOutside, "old,,")));
+    EXPECT_THAT(owner.transient, ElementsAre(Pair(kNames, "data-3,old,data-0,,")));
+    EXPECT_EQ(owner.intents, 1);
+
+    owner.persistent.erase(kOutside);
+    owner.settle();
+    EXPECT_EQ(owner.persistent[kOutside], "old,,,") << "it is written again";
+
+    owner.leave("data-3", false);
+    owner.scene.cluster.mutable_outside()->clear_former_nodes();
+    owner.settle();
+    EXPECT_EQ(owner.persistent.contains(kOutside), version[0] == '2') << "2.x cannot remove it";
+    EXPECT_EQ(owner.persistent[kOutside], "");
+    EXPECT_EQ(owner.persistent[kNames], "data-0");
+  }
+}
+
+TEST(OwnersSettings, TheOwnersFilterByNameIsNotOverwrittenForOldNodes) {
+  Owner owner;
+  owner.persistent[kOutside] = "data-0";
+  owner.scene.cluster.mutable_outside()->add_former_nodes()->set_name("old");
+  owner.settle();
+  EXPECT_THAT(owner.transient, ElementsAre(Pair(kNames, "old,,"), Pair(kOutside, "data-0,,")));
+  owner.scene.cluster.mutable_outside()->clear_former_nodes();
+  owner.settle();
+  EXPECT_THAT(owner.transient, IsEmpty());
+  EXPECT_THAT(owner.persistent, ElementsAre(Pair(kOutside, "data-0")));
 }
 
 TEST(OwnersSettings, ABorrowedSettingIsShownAsTheOwnerHasMadeIt) {

@@ -275,7 +275,7 @@ bool ElectedCluster::put_setting(bool persistent, const std::string& key, const 
   } else if (key == kAllocationSetting) {
     constexpr std::string_view kValues[] = {"all", "primaries", "new_primaries", "none"};
     if (std::ranges::find(kValues, value) == std::end(kValues)) return false;
-  } else if (key != kExcludeSetting && key != kReadOnlySetting && key != kAwarenessSetting &&
+  } else if (key != kExcludeSetting && key != kExcludeAlias && key != kReadOnlySetting && key != kAwarenessSetting &&
              (key != kRecoverySpeedSetting || oldest_version().major < 5)) {
     return false;
   }
@@ -342,9 +342,15 @@ std::string ElectedCluster::allocation_enable() const {
 }
 
 std::set<std::string> ElectedCluster::excluded_names() const {
+  std::set<std::string> names = names_in(kExcludeSetting);
+  names.merge(names_in(kExcludeAlias));
+  return names;
+}
+
+std::set<std::string> ElectedCluster::names_in(const std::string& key) const {
   std::set<std::string> names;
-  const auto* settings = transient_.contains(kExcludeSetting) ? &transient_ : &metadata_->persistent_settings;
-  const auto found = settings->find(kExcludeSetting);
+  const auto* settings = transient_.contains(key) ? &transient_ : &metadata_->persistent_settings;
+  const auto found = settings->find(key);
   if (found == settings->end()) return names;
   for (std::size_t begin = 0; begin < found->second.size();) {
     const auto end = std::min(found->second.find(',', begin), found->second.size());

@@ -142,6 +142,8 @@ class ElectedCluster : public std::enable_shared_from_this<ElectedCluster> {
   /// The dynamic minimum_master_nodes; 0 when none is set.
   [[nodiscard]] std::uint32_t minimum_master_nodes() const;
   [[nodiscard]] std::set<std::string> excluded_names() const;
+  /// Those that one setting lists.
+  [[nodiscard]] std::set<std::string> names_in(const std::string& key) const;
   [[nodiscard]] bool is_read_only() const;
   /// Transient cluster.routing.allocation.enable; empty when it is not set.
   [[nodiscard]] std::string allocation_enable() const;
@@ -216,6 +218,7 @@ class ElectedCluster : public std::enable_shared_from_this<ElectedCluster> {
 const RoutedCopy* active_primary(const std::vector<RoutedCopy>& copies);
 
 inline constexpr char kExcludeSetting[] = "cluster.routing.allocation.exclude._name";
+inline constexpr char kExcludeAlias[] = "cluster.routing.allocation.exclude.name";
 inline constexpr char kAllocationSetting[] = "cluster.routing.allocation.enable";
 inline constexpr char kQuorumSetting[] = "discovery.zen.minimum_master_nodes";
 inline constexpr char kReadOnlySetting[] = "cluster.blocks.read_only";

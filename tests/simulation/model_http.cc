@@ -347,7 +347,7 @@ std::optional<reconcile::Observation> ModelElasticsearch::observe(const std::str
   for (const auto& [index, settings] : cluster->metadata().indices) {
     if (settings.closed && !settings.closed_is_routed) observation.closed_indices.push_back(index);
   }
-  const auto excluded = cluster->excluded_names();
+  const auto excluded = cluster->names_in(kExcludeSetting);
   observation.excluded_nodes.emplace(excluded.begin(), excluded.end());
   observation.minimum_master_nodes = cluster->minimum_master_nodes();
   for (const auto& [repository, settings] : cluster->metadata().repositories) {

@@ -67,6 +67,10 @@ std::string excluded_names(const event::ExclusionsIntended& intent) {
   return joined(names) + mark_of(intent);
 }
 
+std::string excluded_outside_nodes(const event::ExclusionsIntended& intent) {
+  return intent.outside_nodes().empty() ? std::string() : intent.outside_nodes() + mark_of(intent);
+}
+
 std::string exclusions_body(const event::ExclusionsIntended& intent, std::string_view version) {
   const event::OwnersExclusions& owners = intent.owners();
   const bool can_unset = !version.empty() && has(can::kUnsetSettings, version);
@@ -79,7 +83,12 @@ std::string exclusions_body(const event::ExclusionsIntended& intent, std::string
     if (filter.value().empty() || (!is_ours && filter.unset())) continue;  // null
     value = filter.value() + (is_ours ? mark_of(intent) : "");
   }
-  return boost::json::serialize(boost::json::value{{"transient", std::move(settings)}});
+  boost::json::object body{{"transient", std::move(settings)}};
+  if (intent.has_outside_nodes()) {
+    boost::json::value& outside = body["persistent"].emplace_object()[kExcludedOutsideNodes];
+    if (!intent.outside_nodes().empty() || !can_unset) outside = excluded_outside_nodes(intent);
+  }
+  return boost::json::serialize(body);
 }
 
 std::string minimum_master_nodes_body(const event::MinimumMasterNodesIntended& intent) {

@@ -36,8 +36,14 @@ std::string mark_of(const event::ExclusionsIntended& intent);
 /// exclude, and the owner's. Without nodes of ours: what the owner had.
 std::string excluded_names(const event::ExclusionsIntended& intent);
 
-/// The request for it: the shards of these nodes leave, and none comes to them. Without nodes of ours the owner has the
-/// setting back, or it is taken away. 2.x cannot remove a setting: there it is given the persistent value, which it
+/// Engines match `name` as they do `_name`, so this persistent filter leaves the owner's `_name` alone.
+inline constexpr std::string_view kExcludedOutsideNodes = "cluster.routing.allocation.exclude.name";
+
+/// Its value while the intent is in force; empty: none.
+std::string excluded_outside_nodes(const event::ExclusionsIntended& intent);
+
+/// The request for both: the shards of these nodes leave, and none comes to them. Without nodes of ours the owner has
+/// the setting back, or it is taken away. 2.x cannot remove a setting: there it is given the persistent value, which it
 /// hides. Without a version the body is one that all of them take.
 std::string exclusions_body(const event::ExclusionsIntended& intent, std::string_view version = {});
 

@@ -31,7 +31,8 @@ Texts filters_in(const Texts& settings, std::string_view prefix) {
 bool admits(const Texts& filters, const NodeFacts& node) {
   std::optional<bool> is_included;
   for (const auto& [key, list] : filters) {
-    const std::string_view value = lookup(node.attributes, key.substr(key.find('.') + 1));
+    const std::string attribute = key.substr(key.find('.') + 1);
+    const std::string_view value = lookup(node.attributes, attribute == "name" ? "_name" : attribute);
     const auto patterns = split_list(list);
     const auto fitting = std::ranges::count_if(
         patterns, [&](std::string_view one) { return !value.empty() && model::matches_wildcard(one, value); });

@@ -100,6 +100,7 @@ std::optional<model::Setting> filter_of(const state::Cluster& cluster, const Obs
                                         const std::string& key) {
   const std::string* transient = value_in(seen.transient_settings, key);
   const std::string* persistent = value_in(seen.persistent_settings, key);
+  if (key == es::kExcludedOutsideNodes && !owner_excludes_by_name(seen)) persistent = nullptr;
   const model::Setting* before = filter_before(cluster, key);
   const bool is_written_by_us = before != nullptr && transient != nullptr && transient->ends_with(kMark);
   if (is_written_by_us && !before->unset()) return *before;
@@ -134,6 +135,11 @@ bool knows_owners_settings(const View& view) {
   if (view.fresh() == nullptr || !view.fresh()->excluded_nodes) return false;
   const state::Operation* operation = view.input().operation;
   return operation == nullptr || to_us(view.fresh()->observed_at) > operation->started_at_us();
+}
+
+bool owner_excludes_by_name(const Observation& seen) {
+  const std::string* value = value_in(seen.persistent_settings, es::kExcludedOutsideNodes);
+  return value != nullptr && !value->empty() && !value->ends_with(kMark);
 }
 
 bool borrows_exclusions(const state::Cluster& cluster) {
@@ -200,6 +206,11 @@ Shown shown(const View& view, const event::ExclusionsIntended& intent) {
     const std::string* value = value_in(seen->transient_settings, filter.key());
     ++parts;
     there += value != nullptr && *value == filter.value() + es::mark_of(intent) ? 1 : 0;
+  }
+  if (!intent.outside_nodes().empty()) {
+    const std::string* value = value_in(seen->persistent_settings, es::kExcludedOutsideNodes);
+    ++parts;
+    there += value != nullptr && *value == es::excluded_outside_nodes(intent) ? 1 : 0;
   }
   if (there == parts) return Shown::kYes;
   return there == 0 ? Shown::kNo : Shown::kInPart;

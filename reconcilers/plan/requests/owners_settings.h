@@ -26,6 +26,9 @@ inline constexpr std::string_view kExcludedNames = "cluster.routing.allocation.e
 /// operation began, and only then may a setting be borrowed.
 bool knows_owners_settings(const View& view);
 
+/// The persistent `exclude.name`, which keeps shards off the nodes of a cluster that was taken over, is the owner's.
+bool owner_excludes_by_name(const Observation& seen);
+
 /// Our names are in the setting, or may be: an intent to put them, or to take them away, is not confirmed.
 bool borrows_exclusions(const state::Cluster& cluster);
 /// They are there although nobody wants them: a request was long on its way.

@@ -218,6 +218,28 @@ TEST_P(ElasticsearchContract, MovesEveryCopyOffAnExcludedNode) {
   EXPECT_EQ(observe(*lab_, 0)->excluded_nodes, std::vector<std::string>{});
 }
 
+TEST_P(ElasticsearchContract, KeepsShardsOffAnOutsideNodeOverAFullRestart) {
+  ASSERT_NO_FATAL_FAILURE(form_three());
+  event::ExclusionsIntended intent;
+  intent.add_nodes("node-2");
+  intent.set_outside_nodes("node-2");
+  intent.mutable_owners();
+  ASSERT_EQ(put_settings(es::exclusions_body(intent)).status, 200);
+  for (std::uint32_t node = 0; node < 3; ++node) lab_->kill(node);
+  for (std::uint32_t node = 0; node < 3; ++node) lab_->start(node, 3);
+  ASSERT_TRUE(becomes(0, model::HEALTH_STATUS_GREEN, 3));
+  ASSERT_NO_FATAL_FAILURE(fill_index("books"));
+  const auto is_used = [&] {
+    const auto seen = observe(*lab_, 0);
+    return seen && std::ranges::any_of(seen->shards, [](const auto& copy) { return copy.node == "node-2"; });
+  };
+  EXPECT_FALSE(is_used());
+  intent.clear_nodes();
+  intent.set_outside_nodes("");
+  ASSERT_EQ(put_settings(es::exclusions_body(intent)).status, 200);
+  EXPECT_TRUE(lab_->eventually(is_used));
+}
+
 TEST_P(ElasticsearchContract, KeepsOnAnExcludedNodeWhatHasNowhereToGo) {
   for (std::uint32_t node = 0; node < 2; ++node) lab_->start(node, 2);
   ASSERT_TRUE(becomes(0, model::HEALTH_STATUS_GREEN, 2));
