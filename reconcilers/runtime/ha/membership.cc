@@ -20,8 +20,8 @@ using Role = ControllerView::Role;
 constexpr std::chrono::milliseconds kElectionWait{50};
 /// The heir before this one may be in the middle of its claim.
 constexpr Duration kHeirSettles = std::chrono::seconds{1};
-/// An heir claims at once, so after so long there is none.
-constexpr Duration kWithoutHeir = std::chrono::seconds{3};
+/// After so long there is no heir. Brokers that have just started take seconds to choose one, and to serve its claim.
+constexpr Duration kWithoutHeir = std::chrono::seconds{10};
 constexpr std::chrono::seconds kProbeTimeout{1};
 constexpr std::chrono::seconds kAnnounceTimeout{1};
 /// A difference stays in the presence for so long, and the leader logs it once. So many at a time bound the events.
