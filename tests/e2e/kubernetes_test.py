@@ -28,6 +28,8 @@ class Life(KubernetesStory):
         assert self.attempts() == {**attempts, name: attempts[name] + 1}
         assert (self.addresses(), self.volumes()) == (addresses, volumes)
         assert self.esaas.pods(self.name)[name]["status"]["podIP"] != pod["status"]["podIP"]
+        before = self.writer.acknowledged
+        self.esaas.wait("writes go on", lambda: self.writer.acknowledged > before + 200)
 
     def scale_beyond_the_machines(self):
         operation = self.esaas.json("cluster", "scale", self.name, "4")["operation_id"]
