@@ -57,6 +57,19 @@ std::vector<std::string> gone_voters(const View& view) {
   return ids;
 }
 
+/// An earlier request came through after all. Names are only ever added, so those that shall vote may be excluded with
+/// those that shall not, and no vote can move. Clearing the list is harmless while none of the latter is being stopped.
+bool is_blocked_by_an_older_name(const View& view) {
+  const auto& wanted = view.cluster().voting_exclusions_intended();
+  const auto is_wanted = [&](const std::string& name) { return contains(wanted, name); };
+  const auto runs_on = [&](const std::string& name) {
+    const Node* node = state::find_node(view.cluster(), name);
+    return node != nullptr && is_joined(*node) && !node->task().kill_intended();
+  };
+  if (view.fresh() == nullptr || !view.fresh()->voting_exclusions) return false;
+  return !std::ranges::all_of(*view.fresh()->voting_exclusions, is_wanted) && std::ranges::all_of(wanted, runs_on);
+}
+
 }  // namespace
 
 void reconcile_voting(const View& view, Draft& draft) {
@@ -74,7 +87,7 @@ void reconcile_voting(const View& view, Draft& draft) {
                        [&](const std::string& name) { return is_unknown_member(view, name); });
   const bool is_confirmed = std::ranges::equal(before, cluster.voting_exclusions_applied());
   // The list is cleared to the end first, or the old confirmation of a name would pass for a new one.
-  if (before.empty() && !is_confirmed) names.clear();
+  if ((before.empty() && !is_confirmed) || is_blocked_by_an_older_name(view)) names.clear();
   // Elasticsearch takes names or ids. A lost vote goes first: without it the others may be too few to take over that of
   // a node that leaves.
   bool is_by_id = std::ranges::any_of(before, is_id);
