@@ -116,7 +116,7 @@ Result<Events> declare_node_lost(const state::FleetState& state, const DeclareLo
                 "node", "has_place");
   }
   if (state::is_outside(*node)) {
-    ESAAS_TRY(event::Event event, declare_disabled(*node, command.reason));
+    ESAAS_TRY(event::Event event, declare_disabled(*cluster, *node, command.reason));
     event.set_cluster(cluster->name());
     event.set_tenant(cluster->tenant());
     attribute_with_request(event, context);

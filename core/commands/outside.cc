@@ -7,6 +7,7 @@
 #include "core/commands/checks.h"
 #include "core/events/event.pb.h"
 #include "core/model/engine.h"
+#include "core/model/health.h"
 #include "core/model/request.h"
 #include "core/model/rule_ids.h"
 #include "core/state/companions.h"
@@ -112,8 +113,12 @@ Result<void> check_outside(const state::Cluster& cluster, const Request& request
                               cluster.name(), model::kind_of(request)));
 }
 
-Result<event::Event> declare_disabled(const state::Node& node, const std::string& reason) {
-  if (node.task().joined()) return conflict("node " + node.name() + " is still a member of the cluster: stop it first");
+Result<event::Event> declare_disabled(const state::Cluster& cluster, const state::Node& node,
+                                      const std::string& reason) {
+  // A cluster without a master cannot report that a node has left.
+  const bool may_have_left = node.task().kill_intended() && !model::is_known(cluster.health());
+  if (node.task().joined() && !may_have_left)
+    return conflict("node " + node.name() + " is still a member of the cluster: stop it first");
   event::Event event;
   event::OutsideNodeChanged& payload = *event.mutable_outside_node_changed();
   payload.set_node(node.name());

@@ -23,6 +23,7 @@ Result<void> check_origin(const state::FleetState& state, const model::CreateClu
 Result<void> check_outside(const state::Cluster& cluster, const model::Request& request);
 
 /// The owner says that an old node is disabled. kConflict: it is a member.
-Result<event::Event> declare_disabled(const state::Node& node, const std::string& reason);
+Result<event::Event> declare_disabled(const state::Cluster& cluster, const state::Node& node,
+                                      const std::string& reason);
 
 }  // namespace esaas::command

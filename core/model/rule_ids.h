@@ -15,7 +15,7 @@ inline constexpr char kWaitsForOffer[] = "waits_for_offer";
 inline constexpr char kWaitsForPlatform[] = "waits_for_platform";
 /// A [take-over](take-over.md) waits for the owner to start an old node, or to say that it is disabled.
 inline constexpr char kWaitsForOldNode[] = "waits_for_old_node";
-/// An old master is safe to stop. Stop it, and disable its service.
+/// An old node is safe to stop. Stop it, and disable its service.
 inline constexpr char kOldNodeMayStop[] = "old_node_may_stop";
 /// An old master answers again. Stop and disable it.
 inline constexpr char kOldNodeHasReturned[] = "old_node_has_returned";

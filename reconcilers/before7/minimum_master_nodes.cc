@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/events/event.pb.h"
+#include "core/state/outside.h"
 #include "reconcilers/nodes/rules/node_rules.h"
 #include "reconcilers/plan/facts/votes.h"
 
@@ -45,7 +46,13 @@ std::uint32_t wanted_value(const View& view, const MasterCount& masters, bool on
 
 std::uint32_t minimum_master_nodes_at_launch(const View& view, const Node& node) {
   const MasterCount masters = count_masters(view);
-  const bool is_the_only_one = node.ever_joined() && masters.possible == 2 && masters.never_joined == 1;
+  const auto has_left_for_good = [&](const Node& other) {
+    return state::is_outside(other) && view.is_master_eligible(other) && other.task().kill_intended() &&
+           !other.task().joined();
+  };
+  const bool is_the_only_one =
+      node.ever_joined() && masters.possible == 2 &&
+      (masters.never_joined == 1 || std::ranges::any_of(view.cluster().nodes(), has_left_for_good));
   if (is_the_only_one && view.cluster().minimum_master_nodes_intended() <= 1) return 1;
   const bool is_new = node.attempt() == 0 && view.is_master_eligible(node);
   const std::uint32_t present = masters.possible + (is_new ? 1 : 0);

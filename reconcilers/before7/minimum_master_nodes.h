@@ -30,7 +30,8 @@
 // Coming back. A node that is launched again carries the quorum of those that could be up now, not
 // of all that are planned: masters that wait for their first launch can not vote, and counting them
 // could ask for more votes than there are (one of four planned runs, it crashes, and needs three).
-// Nor does the only master count a second that has never joined: that one may never come.
+// Nor does the only master count a second that has never joined, or an old one that was told to stop
+// and has left: that one may never come.
 //
 // Removing (N to N-1). The value is lowered *after* the node's process is gone: while N may be up,
 // quorum(N) stands. The one exception is N = 2 again: with two required the one that stays would

@@ -80,8 +80,8 @@ class TakeOver(ClusterStory):
             name = self.esaas.run("cluster", "old-node", "wait", self.name, "--timeout", f"{300 * self.esaas.patience}s", timeout=330).stdout.strip()
             self.old.stop(name)
             self.esaas.wait(f"{name} has left", lambda name=name: self.old_nodes()[name] in ("stopped", "gone"), 120)
-            if name in self.old.masters and IS_BEFORE_7:
-                assert self.old_nodes()[name] == "stopped"
+            assert self.old_nodes()[name] == "stopped" or not (name in self.old.masters and IS_BEFORE_7)
+            if IS_BEFORE_7 and self.old_nodes()[name] == "stopped":
                 self.esaas.run("cluster", "old-node", "disabled", self.name, name)
             stopped.append(name)
             self.report(f"{name} is gone; {self.writer.failed} writes have failed")

@@ -195,6 +195,10 @@ std::optional<Outcome> outcome_of_move(const View& view) {
                                                  : std::nullopt;
   }
   if (!serves_as_wanted(view) || !view.is_known_and_not_red() || !servers_are_followed(view)) return failure_of(view);
+  const auto is_needed = [](const state::FormerNode& old) {
+    return !old.is_master() && old.status() == model::OLD_NODE_STATUS_RETURNED;
+  };
+  if (std::ranges::any_of(cluster.outside().former_nodes(), is_needed)) return std::nullopt;
   const std::string moved = "Every node runs on platform " + std::string(model::platform_of(cluster.spec())) + ".";
   if (!has_former_proxies) return succeeded(moved);
   return succeeded(moved + " The old proxies serve until: esaas cluster move " + cluster.name() + " --release-proxies");

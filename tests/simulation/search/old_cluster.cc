@@ -63,7 +63,8 @@ void OldCluster::tend() {
   if (const state::Cluster* cluster = simulation_.state().find_cluster(kCluster)) {
     for (const state::Hold& hold : cluster->holds()) follow(*cluster, hold);
     for (const state::FormerNode& former : cluster->outside().former_nodes()) {
-      if (former.status() == model::OLD_NODE_STATUS_SAFE_TO_STOP && !cluster->spec().outside()) stop(former.name());
+      if (former.status() == model::OLD_NODE_STATUS_SAFE_TO_STOP && !cluster->spec().outside())
+        stop(former.name(), false);
     }
   }
   simulation_.clock().after(3s, [this] { tend(); });
@@ -72,18 +73,25 @@ void OldCluster::tend() {
 void OldCluster::follow(const state::Cluster& cluster, const state::Hold& hold) {
   const state::Node* node = state::find_node(cluster, hold.node());
   if (node == nullptr) return;
-  if (hold.rule() == rule::kOldNodeMayStop) return stop(node->name());
+  if (hold.rule() == rule::kOldNodeMayStop) return stop(node->name(), true);
   if (hold.rule() != rule::kWaitsForOldNode) return;
   if (!state::is_outside(*node)) return bring_one_back(cluster, *node);
-  if (!nodes_.at(node->name()).is_enabled)
-    simulation_.workload().ask(
-        command::DeclareLost{.agent = {}, .cluster = kCluster, .node = node->name(), .reason = "disabled"});
+  Node& old = nodes_.at(node->name());
+  if (old.is_enabled) return;
+  if (node->task().joined()) {  // the others lack its vote
+    old.is_enabled = true;
+    old.was_stopped = false;
+    return;
+  }
+  simulation_.workload().ask(
+      command::DeclareLost{.agent = {}, .cluster = kCluster, .node = node->name(), .reason = "disabled"});
 }
 
-void OldCluster::stop(const std::string& name) {
+void OldCluster::stop(const std::string& name, bool disables) {
   Node& node = nodes_.at(name);
   if (std::exchange(node.was_stopped, true)) return;
-  node.is_enabled = !node.launch.master_eligible;
+  node.is_enabled = !disables;
+  node.was_asked_for = false;
   simulation_.elasticsearch().stop(name);
 }
 
@@ -96,11 +104,12 @@ void OldCluster::bring_one_back(const state::Cluster& cluster, const state::Node
   for (auto& [name, node] : nodes_) {
     const state::Node* known = state::find_node(cluster, name);
     if (known != nullptr || node.launch.master_eligible != is_master || (is_master && runs(name))) continue;
-    if (is_master) {
+    if (is_master || !node.is_enabled) {
       simulation_.elasticsearch().destroy_volume(name);
-      node.is_empty = true;
-    } else if (std::exchange(node.was_stopped, false)) {
-      simulation_.elasticsearch().stop(name);
+      node.is_empty = is_master;
+      node.was_asked_for = true;
+    } else if (!std::exchange(node.was_asked_for, true)) {
+      simulation_.elasticsearch().stop(name);  // to start with the new seed hosts
     }
     node.is_enabled = true;
     node.was_stopped = false;

@@ -24,12 +24,13 @@ class OldCluster {
     bool is_enabled = true;
     bool is_empty = false;
     bool was_stopped = false;  ///< since it was last in use
+    bool was_asked_for = false;
   };
 
   void add(const std::string& name, const Scenario& scenario, bool is_master, bool holds_data);
   void tend();
   void follow(const state::Cluster& cluster, const state::Hold& hold);
-  void stop(const std::string& name);
+  void stop(const std::string& name, bool disables);
   void bring_one_back(const state::Cluster& cluster, const state::Node& own);
   [[nodiscard]] bool runs(const std::string& name) const;
 

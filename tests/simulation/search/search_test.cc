@@ -59,6 +59,38 @@ TEST(Search, StaleAnswersKeepNoNodeOf2xWaitingForTheHoldOnAllocation) {
   }
 }
 
+/// One kind of fault, at each step.
+void expect_survived(const char* scenario, FaultKind kind, std::string_view node = {}) {
+  const Case plain = *parse_case(scenario);
+  std::vector<Fault> faults = run_case(plain).possible;
+  std::erase_if(faults, [&](const Fault& one) { return one.kind != kind || one.node != node; });
+  ASSERT_GT(faults.size(), 8U);
+  for (const Fault& fault : faults) {
+    const Case one{plain.scenario, {fault}};
+    EXPECT_EQ(run_case(one).violation, "") << name_of(one);
+  }
+}
+
+TEST(Search, OldNodesStayExcludedWhenTheOnlyMasterForgetsItsSettings) {
+  expect_survived("take-over/1/6.8.23/mesos", FaultKind::kPause, "node-0");
+}
+
+TEST(Search, ATakeOverEndsOnlyWhenNoOldNodeHasALastCopy) {
+  expect_survived("take-over/m+1/7.17.28/mesos", FaultKind::kLostMachine, "node-0");
+}
+
+TEST(Search, ACancelDoesNotLeaveBothMastersWithoutAVote) {
+  expect_survived("take-over/m+1/7.17.28/mesos", FaultKind::kCancel);
+}
+
+TEST(Search, ANewMasterThatCrashesAsksForTheOldOne) {
+  expect_survived("take-over/m+2/6.8.23/mesos", FaultKind::kCrash, "master-0");
+}
+
+TEST(Search, NoStaleCopyOnAnOldNodeOf2xIsPromoted) {
+  expect_survived("take-over/m+1/2.3.3/mesos", FaultKind::kCrash, "node-0");
+}
+
 TEST(Search, RepeatsACaseByItsName) {
   const std::string name = "restart/m+2/7.17.28/kubernetes,lost@3:node-1,controller@5";
   const auto one = parse_case(name);
