@@ -26,14 +26,17 @@ OWN_FORMAT = {"completion", "bill show --html", "cluster show --ca", "usage --ex
 UNSEEN = {"top --once": "at a terminal", "operation list --limit": "with several finished operations",
           "cluster adopt --marathon --disk-mib": "in an export whose apps have no disks",
           "log replay --what-if --from": "in a log with a running cluster",
-          **{f"{words} --timeout": "while it has to wait" for words in ("operation wait", "campaign wait", "campaign wait --ready", "agent wait")}}
+          "cluster adopt --despite-obstacles": "with obstacles",
+          **{f"{words} --timeout": "while it has to wait"
+             for words in ("operation wait", "campaign wait", "campaign wait --ready", "agent wait", "cluster old-node wait")}}
 # By "COMMAND NAME", by name, or by type.
 VALUES = {"TEXT": "other", "NUMBER": "4", "DURATION": "7h", "SIZE": "3GiB", "CPU": "0.7", "cluster": "search", "tenant": "shop", "group": "data",
           "operation": "op-10", "--data-dir": "data", "--backups": "backups", "--file": "empty.json", "file": "empty.json", "--from": "3", "--to": "4",
           "--password-file": "token", "--label": "a=b", "labels": "a=b", "--confirm": "search", "--limit": "1", "keys": "a.b=token",
           "--version": "2.4.6", "cluster adopt --marathon --name": "absent", "--only": "rooms", "settings": "a.b=c", "indices": "logs", "request": "empty.json", "windows": "daily 02:00-04:00", "files": "events",
           "cluster adopt --marathon file": str(TESTS / "marathon/data/apps-1.5.json"), "apply --file": "cluster.yaml", "person create --role": "viewer:shop",
-          "person set --role": "viewer:shop", "backup restore --data-dir": "new", "log import --data-dir": "new", "log verify --proof file": "proof"}
+          "person set --role": "viewer:shop", "backup restore --data-dir": "new", "log import --data-dir": "new", "log verify --proof file": "proof",
+          "cluster indexer rewind --from": "2016-10-09", **{f"cluster indexer {verb} name": "lines" for verb in ("pause", "resume", "rewind", "retry")}}
 # What a command needs beyond what its help calls required.
 MORE = {"cluster companion set": "--kind", "autoscale set": "--min --max", "cluster adopt --marathon": "--tenant --version --only",
         "cluster group set": "--count", "cluster configure": "settings",
@@ -81,6 +84,8 @@ class Examples(http.server.BaseHTTPRequestHandler):
         body = {name: value for name, value in content["application/json"].get("example", {"name": "shop"}).items() if name != "next_cursor"}
         if path == "/v1/agents":
             body["items"] = [AGENT]
+        if path.endswith("/definition") and method == "get":
+            body["companions"] = {**body.get("companions", {}), "lines": {"kind": "indexer"}}
         if path == "/v1/operations/batch":
             del body["results"][1:]
         if path.startswith("/v1/operations/"):

@@ -31,7 +31,7 @@ def main():
         expect({"restart": {}}, "Outage: full", "Clusters that become unavailable: 1 (search)")
         expect({"scale": {"group": "data", "count": 50}}, "does not fit", "Clusters that would wait for room: 1")
         expect({"take_snapshot": {"repository": "none", "snapshot": "s"}}, "has no repository none", "1 would fail")
-        expect({"lifecycle": {"rules": [{"indices": "logs", "delete_after_s": 86400}]}},
+        expect({"lifecycle": {"rules": [{"indices": "logs", "delete_after_s": 86400, "spare_s": 0}]}},
                "Deleted: index logs-2020.01.01; reversible: no", "--confirm-count 1")
 
         campaign({"content": {"items": [ALIAS]}}, "--wait")

@@ -52,6 +52,14 @@ void print_proposal(const Session& session, const json::object& proposal) {
   print_list(session, "notes", array_at(proposal, {"notes"}));
 }
 
+/// A proposal is prose around a table, which CSV cannot hold.
+Session without_format(Session session) {
+  if (session.output != "csv") return session;
+  session.output.clear();
+  session.use = std::make_shared<Session::Use>();
+  return session;
+}
+
 int adopt(const Session& session, const AdoptOptions& options) {
   auto proposal = session.get(with_query("/v1/adoption", {{"from", options.url}, {"tenant", options.tenant}}));
   if (!proposal) return print_error(proposal.error());
@@ -66,7 +74,7 @@ int adopt(const Session& session, const AdoptOptions& options) {
     session.print_data(*proposal);
     return kSuccess;
   }
-  if (!session.json) print_proposal(session, *proposal);
+  if (!session.json) print_proposal(without_format(session), *proposal);
   if (!is_refused) return run_change(session, options.change, "POST", "/v1/clusters", body);
   std::cerr
       << "esaas: nothing was adopted: remove the obstacles, or watch the cluster meanwhile with --despite-obstacles\n";
