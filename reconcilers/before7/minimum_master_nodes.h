@@ -39,6 +39,9 @@
 // It is as short as it can be: drained first, also of the proxies' requests, then the value, then
 // the kill in the next plan; Elasticsearch before 7 offers no better.
 //
+// When a second one that leaves is lost before the lower value has arrived, the others are one vote short of what they
+// have stored. A group then gets one more node until they have elected a master (group_that_lends_a_vote).
+//
 // A node that leaves counts until its place is given back or kept: until then it may be started again
 // (leaving.h). That begins only while all other masters are joined (rule masters_have_joined_first):
 // one that is starting was told to expect the vote of the node that would then never come back.

@@ -342,17 +342,19 @@ void reconcile_node_set(const View& view, Draft& draft) {
   if (reconcile_stand_ins(view, draft)) return;
   if (!view.is_paused() && move_stopped_companion(view, draft)) return;
   const state::Cluster& cluster = view.cluster();
+  const model::NodeGroup* lender = group_that_lends_a_vote(view);
   bool settled = true;
   for (int index = 0; index < cluster.spec().node_groups_size(); ++index) {
     const model::NodeGroup& group = cluster.spec().node_groups(index);
     const auto present = static_cast<std::uint32_t>(
         std::ranges::count_if(cluster.nodes(), [&](const Node& node) { return counts(cluster, group, node); }));
-    if (present == group.count() || (cluster.spec().outside() && !state::is_companion(group))) continue;
+    const std::uint32_t wanted = group.count() + (&group == lender ? 1 : 0);
+    if (present == wanted || (cluster.spec().outside() && !state::is_companion(group))) continue;
     if (view.is_paused()) {
       hold_paused(view, draft);
-    } else if (present < group.count()) {
-      add_missing(cluster, index, group.count() - present, draft);
-    } else if (!let_surplus_go(view, group, present - group.count(), draft)) {
+    } else if (present < wanted) {
+      add_missing(cluster, index, wanted - present, draft);
+    } else if (!let_surplus_go(view, group, present - wanted, draft)) {
       continue;
     }
     settled = false;

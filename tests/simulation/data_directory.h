@@ -29,7 +29,7 @@ struct StoredCopy {
   std::uint64_t allocation_id = 0;
   Documents documents = {};
   std::uint64_t routing_version = 0;  ///< 2.x: of the last routing in which the copy was active
-  std::optional<Time> left_at = {};   ///< when its node stopped responding; absent once it has started again
+  std::optional<Time> left_at = {};   ///< when it stopped getting writes; absent once it has started again
 };
 
 struct IndexMetadata {

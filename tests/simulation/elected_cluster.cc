@@ -221,6 +221,8 @@ bool ElectedCluster::set_replicas(const std::string& index, std::uint32_t replic
           copies, [](const RoutedCopy& copy) { return !copy.primary && copy.state == CopyState::kUnassigned; });
       if (gone == copies.end()) gone = std::ranges::find(copies, false, &RoutedCopy::primary);
       const std::uint64_t allocation_id = gone->allocation_id;
+      // The owner's change is no fault on the tape, so a control run must begin after it.
+      if (gone->active()) stored(key, gone->node).left_at = clock_.now() + Duration{2};
       copies.erase(gone);
       std::set<std::uint64_t> ids = in_sync(key);
       if (ids.size() > 1 && ids.erase(allocation_id) > 0) set_in_sync(key, std::move(ids));

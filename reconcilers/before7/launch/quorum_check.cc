@@ -12,9 +12,10 @@ using state::Node;
 
 /// The quorum was raised for the new one, and one of the others was lost before it could start: those that are left
 /// lack one vote. They would have elected one of them by the old value, so they have heard the new one, whether or not
-/// its answer came.
+/// its answer came. Likewise they have not heard a lower one that was on its way.
 bool lacks_its_vote(const View& view, std::uint32_t needed) {
-  const std::uint32_t required = view.cluster().minimum_master_nodes_intended();
+  const std::uint32_t required =
+      std::max(view.cluster().minimum_master_nodes_intended(), view.cluster().minimum_master_nodes_applied());
   if (!view.has_no_master() || required < needed) return false;
   const auto votes = std::ranges::count_if(view.cluster().nodes(), [&](const Node& node) {
     return view.is_master_eligible(node) && is_joined(node) && node.task().state() == model::TASK_STATE_RUNNING;

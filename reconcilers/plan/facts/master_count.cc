@@ -12,6 +12,11 @@ namespace {
 
 using state::Node;
 
+bool is_gone_for_good(const Node& node) {
+  const bool may_start_again = node.has_kept_volume() || (has_place(node) && !is_given_up(node));
+  return node.removing() && !may_run(node) && !may_start_again;
+}
+
 }  // namespace
 
 MasterCount count_masters(const View& view) {
@@ -22,8 +27,7 @@ MasterCount count_masters(const View& view) {
     if (!node.removing()) ++count.planned;
     if (is_joined(node) && view.is_listed(node)) ++count.joined;
     if (node.attempt() > 0) {
-      const bool may_start_again = node.has_kept_volume() || (has_place(node) && !is_given_up(node));
-      if (node.removing() && !may_run(node) && !may_start_again) continue;
+      if (is_gone_for_good(node)) continue;
       ++count.possible;
       if (!node.removing()) ++staying;
       if (!node.ever_joined()) ++count.never_joined;
@@ -50,6 +54,23 @@ std::optional<Refusal> refuse_unjoined_masters(const MasterCount& masters) {
   if (masters.joined >= masters.possible) return std::nullopt;
   return Refusal{"Every master-eligible node must be joined before one more starts.",
                  {figure("joined", masters.joined), figure("could_be_up", masters.possible)}};
+}
+
+const model::NodeGroup* group_that_lends_a_vote(const View& view) {
+  const state::Cluster& cluster = view.cluster();
+  if (view.fresh() != nullptr || keeps_voting_configuration(view)) return nullptr;
+  const model::NodeGroup* lender = nullptr;
+  std::uint32_t wanted = 0;
+  for (const model::NodeGroup& group : cluster.spec().node_groups()) {
+    if (!state::is_master_eligible(group) || group.count() == 0) continue;
+    wanted += group.count();
+    if (lender == nullptr) lender = &group;
+  }
+  const auto leaving = std::ranges::count_if(cluster.nodes(), [&](const Node& node) {
+    return view.is_master_eligible(node) && node.removing() && node.attempt() > 0 && !is_gone_for_good(node);
+  });
+  const bool is_short = wanted + leaving + 1 == cluster.minimum_master_nodes_applied();
+  return is_short && (view.has_no_master() || count_masters(view).planned > wanted) ? lender : nullptr;
 }
 
 bool needs_no_stored_quorum(const View& view) {

@@ -38,6 +38,10 @@ MasterCount count_masters(const View& view);
 bool is_new_master(const View& view, const state::Node& node);
 std::optional<Refusal> refuse_unjoined_masters(const MasterCount& masters);
 
+/// The group that gets one node more until a master is elected, or null. A master that was leaving has been given up,
+/// so nothing replaces it, and those that are left are one vote short of the quorum that they have stored.
+const model::NodeGroup* group_that_lends_a_vote(const View& view);
+
 /// It has only ever had one master, whose own configuration says one. A stored one would rule on a second master too.
 bool needs_no_stored_quorum(const View& view);
 

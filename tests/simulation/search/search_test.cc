@@ -91,6 +91,10 @@ TEST(Search, NoStaleCopyOnAnOldNodeOf2xIsPromoted) {
   expect_survived("take-over/m+1/2.3.3/mesos", FaultKind::kCrash, "node-0");
 }
 
+TEST(Search, ALeavingMasterThatIsLostDoesNotTakeTheQuorumWithIt) {
+  expect_survived("rename/2/2.3.3/mesos", FaultKind::kLostMachine, "node-0");
+}
+
 TEST(Search, RepeatsACaseByItsName) {
   const std::string name = "restart/m+2/7.17.28/kubernetes,lost@3:node-1,controller@5";
   const auto one = parse_case(name);
