@@ -4,6 +4,7 @@
 #include <map>
 #include <string>
 
+#include "core/model/rule_ids.h"
 #include "core/state/fleet_state.h"
 
 namespace esaas::simulation {
@@ -15,10 +16,14 @@ void WayOut::help(const state::Cluster& cluster, int step) {
     case 0: return lift_quota(cluster);
     case 1:
       open_indices(cluster);
+      accept_fewer_copies(cluster);
       correct_settings(cluster);
       return;
     case 2: return cancel(cluster);
-    case 3: do_without_missing_nodes(cluster); return lower_replicas(cluster);
+    case 3:
+      give_up_gone_nodes(cluster);
+      do_without_missing_nodes(cluster);
+      return lower_replicas(cluster);
     default: return keep_leaving_nodes(cluster);
   }
 }
@@ -50,6 +55,25 @@ void WayOut::open_indices(const state::Cluster& cluster) {
   const std::map<std::string, IndexMetadata> indices = led->metadata().indices;  // each change makes new metadata
   for (const auto& [name, index] : indices) {
     if (index.closed && led->open_index(name)) journal_.note("HELP " + name + " is opened");
+  }
+}
+
+/// 2.x starts a shard only with a majority of its copies, even if they never existed. The hold says what to do.
+void WayOut::accept_fewer_copies(const state::Cluster& cluster) {
+  ElectedCluster* led = elasticsearch_.led_cluster(cluster.name());
+  const auto says_so = [](const state::Hold& hold) { return hold.why().contains("a majority of its copies"); };
+  if (led == nullptr || std::ranges::none_of(cluster.holds(), says_so)) return;
+  for (const std::string& name : cluster.unhealthy_indices().names()) {
+    if (led->set_replicas(name, 1)) journal_.note("HELP " + name + " has one replica");
+  }
+}
+
+/// Only where others wait for their copies. Their machines never return.
+void WayOut::give_up_gone_nodes(const state::Cluster& cluster) {
+  if (std::ranges::count(cluster.holds(), rule::kWaitsForNewestCopy, &state::Hold::rule) == 0) return;
+  for (const state::Node& node : cluster.nodes()) {
+    if (node.task().state() != model::TASK_STATE_GONE_BY_OPERATOR) continue;
+    workload_.ask(command::DeclareLost{.agent = {}, .cluster = cluster.name(), .node = node.name(), .reason = "gone"});
   }
 }
 

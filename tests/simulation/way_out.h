@@ -1,7 +1,7 @@
 #pragma once
 // WayOut: a person in front of a cluster that stands still when all faults are over. They ask for one thing after the
-// other that keeps the data: a correction, a cancel, fewer nodes, fewer replicas, more nodes. A cluster that none of it
-// brings to rest is at a dead end. One thread.
+// other that keeps the data: a correction, a cancel, fewer nodes, fewer replicas, more nodes. They give up only nodes
+// whose machines are gone for good. A cluster that none of it brings to rest is at a dead end. One thread.
 
 #include "tests/simulation/journal.h"
 #include "tests/simulation/ledger.h"
@@ -27,6 +27,8 @@ class WayOut {
   void resume(const state::Cluster& cluster);
   void lift_quota(const state::Cluster& cluster);
   void open_indices(const state::Cluster& cluster);
+  void accept_fewer_copies(const state::Cluster& cluster);
+  void give_up_gone_nodes(const state::Cluster& cluster);
   void cancel(const state::Cluster& cluster);
   void do_without_missing_nodes(const state::Cluster& cluster);
   void keep_leaving_nodes(const state::Cluster& cluster);
