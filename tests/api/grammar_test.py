@@ -103,6 +103,14 @@ class Effects(unittest.TestCase):
                     for _, target, *_ in self.trials.run(page, option.name, "90M").requests:
                         self.assertIn("typed_age=90M", target)
 
+    def test_obstacles_stop_an_adoption_unless_they_are_accepted(self):
+        page = command_tree.page(ESAAS, ("cluster", "adopt"))
+        self.trials.server.obstacles = ["A plugin is missing."]
+        self.addCleanup(self.trials.server.obstacles.clear)
+        for flags, code, methods in (((), 3, ["GET"]), (("--despite-obstacles",), 0, ["GET", "POST"])):
+            ran = self.trials.run(page, *flags)
+            self.assertEqual((ran.code, [asked[0] for asked in ran.requests]), (code, methods), ran.errors)
+
     def test_a_kafka_flag_patches_only_its_own_field(self):
         """The server of cli_patches_test.cc has no kind of companion that consumes."""
         page = command_tree.page(ESAAS, ("cluster", "companion", "set"))

@@ -26,7 +26,7 @@ OWN_FORMAT = {"completion", "bill show --html", "cluster show --ca", "usage --ex
 UNSEEN = {"top --once": "at a terminal", "operation list --limit": "with several finished operations",
           "cluster adopt --marathon --disk-mib": "in an export whose apps have no disks",
           "log replay --what-if --from": "in a log with a running cluster",
-          "cluster adopt --despite-obstacles": "with obstacles",
+          "cluster adopt --despite-obstacles": "with obstacles, in a test of its own",
           **{f"{words} --timeout": "while it has to wait"
              for words in ("operation wait", "campaign wait", "campaign wait --ready", "agent wait", "cluster old-node wait")}}
 # By "COMMAND NAME", by name, or by type.
@@ -86,6 +86,8 @@ class Examples(http.server.BaseHTTPRequestHandler):
             body["items"] = [AGENT]
         if path.endswith("/definition") and method == "get":
             body["companions"] = {**body.get("companions", {}), "lines": {"kind": "indexer"}}
+        if path == "/v1/adoption":
+            body["obstacles"] = self.server.obstacles
         if path == "/v1/operations/batch":
             del body["results"][1:]
         if path.startswith("/v1/operations/"):
@@ -104,6 +106,7 @@ class Trials:
     def __init__(self, binary, description):
         self.esaas = Installation(binary, "127.0.219.11", agents=1)
         self.server = http.server.HTTPServer(("127.0.0.1", 0), Examples)
+        self.server.obstacles = []
         paths = yaml.safe_load(Path(description).read_text())["paths"]
         self.server.paths = [(re.compile(re.sub(r"{\w+}", "[^/]+", path)), paths[path]) for path in sorted(paths)]
         self.folder = self.esaas.root
