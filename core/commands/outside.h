@@ -22,7 +22,8 @@ Result<void> check_origin(const state::FleetState& state, const model::CreateClu
 /// Refuses what would have to stop a node outside, and moves that cannot work.
 Result<void> check_outside(const state::Cluster& cluster, const model::Request& request);
 
-/// The owner says that an old node is disabled. kConflict: it is a member.
+/// The owner says that an old node is disabled. kConflict: it is a member, unless it was told to stop and
+/// the cluster is silent.
 Result<event::Event> declare_disabled(const state::Cluster& cluster, const state::Node& node,
                                       const std::string& reason);
 

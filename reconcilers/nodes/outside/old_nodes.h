@@ -1,9 +1,8 @@
 #pragma once
 // The end of a node that its owner runs. It is drained and hands its vote over like any other (leaving.h). Then:
 //
-//   without a vote   It is a former node at once, and may run on. It stays excluded from allocation. One of 2.x that
-//   may
-//                    keep stale copies is treated like a master.
+//   without a vote   It is a former node at once, and may run on. It stays excluded from allocation.
+//                    One of 2.x that may keep stale copies is treated like a master.
 //   a master         It counts towards the quorum until it has left. Before 7 its owner must also say that it is
 //                    disabled: old masters that start again could elect one of their own.
 //
