@@ -280,8 +280,9 @@ TEST_P(ElasticsearchContract, TellsTheStatisticsThatMetricsAreMadeOf) {
 TEST_P(ElasticsearchContract, AnswersThatThereIsNoMasterWithoutAQuorum) {
   ASSERT_NO_FATAL_FAILURE(form_three());
   ASSERT_NO_FATAL_FAILURE(fill_index("books"));
-  lab_->kill(1);
+  // Between the kills there is a quorum, which can mark the first node's copies as stale. So the second one returns.
   lab_->kill(2);
+  lab_->kill(1);
   EXPECT_TRUE(lab_->eventually([&] {
     const LabAnswer answer = lab_->http(0, "GET", es::kHealthPath);
     return answer.status == 503 && es::reason_of_error(answer.body).ends_with("_not_discovered_exception");
