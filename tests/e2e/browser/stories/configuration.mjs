@@ -74,7 +74,7 @@ export default {
       await visit(address);
       await operator.sees(text);
     }
-    for (const address of ["change/keystore", "change/move"]) {
+    for (const address of ["change/switch", "change/move"]) {
       await visit(address);
       await operator.sees("No freezes.");
     }
@@ -82,12 +82,12 @@ export default {
     await operator.sees("This page does not exist, or is not available to you.");
   },
 
-  async "2.3.3 is offered no keystore, pipeline or bucket"() {
+  async "2.3.3 is offered no pipeline, and a bucket asks for its plugin"() {
     await visit("change/restart");
-    assert.equal(await operator.find("link", "Keystore").count(), 0);
+    assert.equal(await operator.find("link", "Keystore").count(), 1);
     for (const [address, button, kinds] of [
       ["templates", "Declare one", ["template", "alias", "file"]],
-      ["snapshots", "Register repository", ["fs"]],
+      ["snapshots", "Register repository", ["fs", "s3", "gcs", "azure"]],
     ]) {
       await visit(address);
       await operator.press(button);
@@ -97,6 +97,10 @@ export default {
       );
       await operator.press("Close");
     }
+    await operator.press("Register repository");
+    await operator.fill({ Kind: "Amazon S3", "Bucket and path": "bucket/orders" });
+    await operator.sees("esaas cluster plugin set orders cloud-aws");
+    await operator.press("Close");
   },
 
   async "the patch has what was edited and nothing else"() {
