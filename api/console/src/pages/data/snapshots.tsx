@@ -61,15 +61,10 @@ const TYPES = {
   azure: "Azure Blob Storage",
 } as const;
 
-function useTypes() {
-  const { sharedFolder, keystore, plugins } = useAbilities();
-  // An engine without a keystore reaches a bucket only through a plugin, with the machine's own credentials.
-  const hasBuckets = keystore || plugins.some((name) => /^(repository|cloud)-/.test(name));
-  return optionsOf(TYPES).filter(([type]) => (type === "fs" ? sharedFolder : hasBuckets));
-}
-
 function RegisterForm({ cluster }: ClusterProps) {
-  const types = useTypes();
+  const { sharedFolder } = useAbilities();
+  // Buckets are always offered: the preview names a missing plugin.
+  const types = optionsOf(TYPES).filter(([type]) => type !== "fs" || sharedFolder);
   const isFirst = cluster.repositories.length === 0;
   const [{ client, ...values }, bind] = useFields({
     repository: isFirst ? "backups" : "",
@@ -210,7 +205,6 @@ function List({ cluster }: ClusterProps) {
 }
 
 export default function Snapshots({ cluster, today }: ClusterProps) {
-  const canRegister = useTypes().length > 0;
   return (
     <>
       <Section
@@ -228,13 +222,10 @@ export default function Snapshots({ cluster, today }: ClusterProps) {
       <Schedule cluster={cluster} />
       <Section
         title={t("Repositories")}
-        hint={canRegister ? undefined : t("This installation has no place for snapshots of this cluster.")}
         actions={
-          canRegister && (
-            <DialogButton label={t("Register repository")} needs="register_repository">
-              <RegisterForm cluster={cluster} />
-            </DialogButton>
-          )
+          <DialogButton label={t("Register repository")} needs="register_repository">
+            <RegisterForm cluster={cluster} />
+          </DialogButton>
         }
       >
         <Table
