@@ -86,7 +86,7 @@ export default {
     await visit("change/restart");
     assert.equal(await operator.find("link", "Keystore").count(), 1);
     for (const [address, button, kinds] of [
-      ["templates", "Declare one", ["template", "alias", "file"]],
+      ["templates", "Declare one", ["template", "alias", "file", "query"]],
       ["snapshots", "Register repository", ["fs", "s3", "gcs", "azure"]],
     ]) {
       await visit(address);
