@@ -127,6 +127,9 @@ class Follower {
       return act({following_ended("Its source is gone.")},
                  gate::by_evidence(from_us(next_.since_at_us()), view_.now(), "The log has its source's deletion."));
     }
+    // Its switch still waited for the proxies. To repeat it would undo the later one, for ever if that does the same.
+    if (operation_ && has_step(*operation_, "switch"))
+      return operation_->succeed("The switch was made, and " + next_.source() + " has taken over again since.");
     if (request().has_release() || request().switch_over().force()) return act_at_once();
     switch (next_.stage()) {
       case model::COPY_STAGE_COPYING: return state::is_guarded(next_) ? guard() : copy();

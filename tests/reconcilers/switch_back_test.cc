@@ -1,0 +1,38 @@
+// A switch that is reversed while it still waits for the proxies.
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include "reconcilers/reconcile.h"
+#include "tests/reconcilers/side_scene.h"
+
+namespace esaas::test {
+namespace {
+
+TEST(SwitchBack, EndsTheEarlierSwitchInsteadOfRepeatingIt) {
+  for (const bool is_forced : {true, false}) {
+    SideScene side;
+    model::Request request;
+    request.mutable_switch_over()->set_force(is_forced);
+    side.start(request).add_steps()->set_name("switch");
+    side.look();
+    side.scene.cluster.mutable_following()->set_source("other");
+    side.scene.cluster.mutable_following()->set_stage(model::COPY_STAGE_RESCUING);
+    side.scene.cluster.mutable_following()->set_seq(1);
+    state::FleetState fleet;
+    fleet.clusters["other"].set_name("other");
+    reconcile::Input input = side.input();
+    input.fleet = &fleet;
+    std::string outcome;
+    for (const auto& action : reconcile::reconcile(input).actions) {
+      for (const event::Event& event : action.events) {
+        EXPECT_FALSE(event.has_following_changed());
+        outcome += event.operation_finished().detail();
+      }
+    }
+    EXPECT_THAT(outcome, testing::HasSubstr("other has taken over again"));
+  }
+}
+
+}  // namespace
+}  // namespace esaas::test
