@@ -227,7 +227,13 @@ void apply(Node& node, const event::TaskAdopted& payload, const event::Event& ev
   task.set_launch_seq(event.seq());
   task.set_launched_at_us(event.time_at_us());
   task.set_state_since_at_us(event.time_at_us());
+  const bool is_own = node.task().task_id() == payload.task_id() && node.task().has_inputs();
+  if (is_own) {
+    *task.mutable_inputs() = node.task().inputs();
+    task.set_launch_seq(node.task().launch_seq());
+  }
   *node.mutable_task() = std::move(task);
+  if (is_own) return;
   // It was launched by a life of ours that the log forgot, and may be a member.
   node.set_attempt(std::max(node.attempt(), 1U));
   node.set_ever_joined(true);

@@ -293,8 +293,8 @@ std::string say(const event::UnknownTaskObserved& e) {
   return "Mesos reports task " + e.task_id() + ", which the log does not know.";
 }
 std::string say(const event::TaskAdopted& e) {
-  return "Task " + e.task_id() + " on agent " + e.agent_id() + ", which the log did not know, is that of node " +
-         e.node() + ".";
+  return "Task " + e.task_id() + " on agent " + e.agent_id() +
+         ", which the log did not know to be running, is that of node " + e.node() + ".";
 }
 std::string say(const event::UnknownTaskKillIntended& e) {
   return "Task " + e.task_id() + ", which the log does not know, is to be killed" + because(e.why());

@@ -337,6 +337,25 @@ TEST(EvolveNode, AnAdoptedTaskIsTheNodesAndNoLaunchOfOurs) {
   EXPECT_EQ(story.node().task().state(), model::TASK_STATE_FAILED);
 }
 
+TEST(EvolveNode, AFailedTaskThatIsAdoptedAgainKeepsWhatItWasLaunchedWith) {
+  NodeStory story;
+  auto launch = NodeStory::about();
+  launch.mutable_task_launch_intended()->set_node("data-0");
+  launch.mutable_task_launch_intended()->set_task_id("search.data-0.task-9");
+  launch.mutable_task_launch_intended()->mutable_inputs()->set_version("7.17.28");
+  const std::uint64_t seq = story.fold(launch);
+  story.status("search.data-0.task-9", model::TASK_STATE_FAILED);
+  auto adopted = NodeStory::about();
+  adopted.mutable_task_adopted()->set_node("data-0");
+  adopted.mutable_task_adopted()->set_task_id("search.data-0.task-9");
+  adopted.mutable_task_adopted()->set_state(model::TASK_STATE_RUNNING);
+  story.fold(adopted);
+  EXPECT_EQ(story.node().task().state(), model::TASK_STATE_RUNNING);
+  EXPECT_EQ(story.node().task().launch_seq(), seq);
+  EXPECT_EQ(story.node().task().inputs().version(), "7.17.28");
+  EXPECT_FALSE(story.node().ever_joined());
+}
+
 /// It counts as one that was launched, and as one that may hold something.
 TEST(EvolveNode, AnAdoptedTaskOfANodeThatTheLogNeverSawLaunchedCountsAsLaunched) {
   NodeStory story;

@@ -51,7 +51,7 @@ TEST(FewSeeds, Campaigns) {
 }
 TEST(FewSeeds, Kubernetes) {
   expect_feature_holds(1, 4, {.has_kubernetes = true},
-                       {"cluster_platform_changed", "pods_deleted", "cordoned", "pod_at_rest"});
+                       {"cluster_platform_changed", "pods_deleted", "cordoned", "pod_at_rest", "task_adopted"});
 }
 TEST(FewSeeds, SecondChance) { expect_invariants_hold(2, {.has_second_chance = true}); }
 

@@ -151,8 +151,16 @@ bool may_adopt(const Round& round, const Subject& subject, const Pod& pod) {
          reconcile::owner_of_task(round.fleet(), *id, subject.node.place().agent_id()) == reconcile::TaskOwner::kNode;
 }
 
+/// The kubelet has restarted the failed task while its successor waited. It may serve the last copy of a shard by now.
+/// Once is enough: a crash loop has to follow the controller's back-off, and to get its corrections.
+bool has_recovered(const Subject& subject, const Pod& pod) {
+  const state::Task& task = subject.node.task();
+  return pod.task == task.task_id() && pod.restarts_itself && pod.phase == "Running" && !pod.is_copy &&
+         task.state() == model::TASK_STATE_FAILED && !task.kill_intended() && task.restarts() == 0;
+}
+
 void add_stray_news(Round& round, const Subject& subject, const Pod& pod, Events& events) {
-  if (may_adopt(round, subject, pod)) {
+  if (may_adopt(round, subject, pod) || has_recovered(subject, pod)) {
     event::TaskAdopted& adopted = *events.emplace_back().mutable_task_adopted();
     adopted.set_node(subject.node.name());
     adopted.set_task_id(pod.task);
@@ -236,14 +244,15 @@ std::string launch_task(Round& round, const Subject& subject, const Ground& grou
 }
 
 /// One that has ended stays for its log until the next launch, unless it keeps a deleted claim or a drain from going
-/// on.
+/// on, or would run again and not be adopted.
 bool is_in_the_way(const Round& round, const Subject& subject, const Pod& pod) {
   if (pod.task.empty()) return pod.has_ended() || !state::shall_run(subject.cluster, subject.node);
   if (!pod.has_ended()) return find_stray(subject) != nullptr;
   if (round.context.failures.is_being_read(pod.task) || state::may_run(subject.node)) return false;
   const Machine* machine = round.cache.machines.find({}, pod.machine);
   const bool is_drained_there = machine != nullptr && is_drained(round.options, *machine);
-  if (pod.restarts_itself && (is_drained_there || !state::shall_run(subject.cluster, subject.node))) return true;
+  const bool is_unwanted = subject.node.task().restarts() > 0 || !state::shall_run(subject.cluster, subject.node);
+  if (pod.restarts_itself && (is_drained_there || is_unwanted)) return true;
   return subject.site.claim != nullptr && subject.site.claim->meta.is_deleted;
 }
 
