@@ -82,6 +82,10 @@ bool lacks_proof(const state::Cluster& cluster, const Evidence& evidence, const 
   return doubt != Doubt::kNone && doubt != Doubt::kHolderIsSilent;
 }
 
+bool keeps_a_volume(const Node& node) {
+  return !node.declared_lost() && (state::has_place(node) || node.has_kept_volume());
+}
+
 }  // namespace
 
 Doubt prove_spare(const state::Cluster& cluster, const Evidence& evidence, std::string_view volume_id) {
@@ -105,21 +109,23 @@ Doubt prove_spare(const state::Cluster& cluster, const Evidence& evidence, std::
   return have_all_answered ? Doubt::kNone : Doubt::kHolderIsSilent;
 }
 
-bool loses_metadata(const state::Cluster& cluster, const Node& node) {
+bool loses_most_masters(const state::Cluster& cluster, const Node& node) {
   if (!node.ever_joined() || !has_role(cluster, node, state::is_master_eligible)) return false;
   int masters = 1;
   int intact = 0;
-  bool leaves_data = false;
   for (const Node& other : cluster.nodes()) {
-    if (&other == &node) continue;
-    const bool has_volume = !other.declared_lost() && (state::has_place(other) || other.has_kept_volume());
-    leaves_data |= has_volume && has_role(cluster, other, state::holds_data);
-    if (!other.ever_joined() || !has_role(cluster, other, state::is_master_eligible)) continue;
+    if (&other == &node || !other.ever_joined() || !has_role(cluster, other, state::is_master_eligible)) continue;
     if (other.removing() && !state::may_run(other)) continue;
     ++masters;
-    if (has_volume && (other.lost_volume_id().empty() || state::is_joined(other))) ++intact;
+    if (keeps_a_volume(other) && (other.lost_volume_id().empty() || state::is_joined(other))) ++intact;
   }
-  return leaves_data && 2 * intact < masters;
+  return 2 * intact < masters;
+}
+
+bool loses_metadata(const state::Cluster& cluster, const Node& node) {
+  return loses_most_masters(cluster, node) && std::ranges::any_of(cluster.nodes(), [&](const Node& other) {
+           return &other != &node && keeps_a_volume(other) && has_role(cluster, other, state::holds_data);
+         });
 }
 
 /// A drain by Mesos comes without warning and may last for days. A drained node may have files of shards that moved on.

@@ -41,6 +41,9 @@ enum class Doubt : std::uint8_t {
 /// Whether the cluster has every shard without the volume, which is a stopped node's or a kept one.
 Doubt prove_spare(const state::Cluster& cluster, const Evidence& evidence, std::string_view volume_id);
 
+/// Without this master's volume, fewer than half of the masters still have theirs.
+bool loses_most_masters(const state::Cluster& cluster, const state::Node& node);
+
 /// Without this node's volume, empty masters may be a majority, while other nodes still have indices.
 bool loses_metadata(const state::Cluster& cluster, const state::Node& node);
 

@@ -46,14 +46,19 @@ std::vector<std::string> first_masters(const View& view) {
 /// From 7 on the votes are in a master's data, except where nobody has voted yet: in a new cluster, and in one of 6.x
 /// that is upgraded. There the nodes of 7.x make themselves voters when a master of 6.x led them until it went, which
 /// no node of 6.x does for a cluster of one master, or when too many start anew at once. They are told too: who has
-/// votes does not look at it, and nobody elects anyone while a node of 6.x is seen. An empty node is never told.
+/// votes does not look at it, and nobody elects anyone while a node of 6.x is seen. An empty node is told only
+/// when most masters are lost: with another empty one it would found a second cluster.
 bool may_lack_votes(const View& view, const Node& node, const std::string& version) {
   if (!view.has_formed()) return true;
   if (!keeps_voting_configuration(version) || !node.ever_joined()) return false;
   const bool has_voters = view.fresh() != nullptr && view.fresh()->voting_configuration.has_value() &&
                           !view.fresh()->voting_configuration->empty();
   if (has_voters) return false;
-  return !keeps_voting_configuration(node.task().inputs().version()) || !node.task().joined();
+  const bool was_of_6x = !keeps_voting_configuration(node.task().inputs().version());
+  const bool has_new_volume = !has_place(node) || node.place_seq() > node.task().launch_seq();
+  const bool may_be_empty = has_new_volume || (!node.lost_volume_id().empty() && !was_of_6x);
+  if (may_be_empty && !node.has_kept_volume() && !gate::loses_most_masters(view.cluster(), node)) return false;
+  return was_of_6x || !node.task().joined();
 }
 
 es::LaunchInput launch_input(const View& view, const Node& node, const model::LaunchInputs& inputs,

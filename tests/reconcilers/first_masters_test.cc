@@ -31,5 +31,30 @@ TEST(FirstMasters, IncludeALeavingMemberThatStillRuns) {
       << "alone, it would found an empty cluster beside the one that has the data";
 }
 
+TEST(FirstMasters, AreToldToTheSuccessorOfALostMasterOnlyIfMostAreLost) {
+  World world;
+  world.create({World::group("data", 3)});
+  ASSERT_TRUE(world.settle()) << world.show();
+  world.end_task("data-0", model::TASK_STATE_KILLED);
+  Scene scene{.cluster = world.cluster(), .observation = {}, .now = world.now + std::chrono::minutes{10}};
+  scene.settings = world.settings;
+  scene.settings.catalogue.artifacts["7.17.28"].uri = "file:///cache/elasticsearch-7.17.28.tar.gz";
+  scene.offers = world.offers();
+  scene.cluster.mutable_spec()->set_version("7.17.28");
+  for (auto& node : *scene.cluster.mutable_nodes()) node.mutable_task()->mutable_inputs()->set_version("7.17.28");
+  const auto command_after_loss_of = [&](const std::string& name) {
+    scene.node(name).set_lost_volume_id("former");
+    scene.node(name).mutable_task()->set_joined(false);
+    std::string command;
+    for (const auto& action : scene.plan().actions) {
+      for (const auto& event : action.events) command += event.task_launch_intended().launch().command();
+    }
+    EXPECT_THAT(command, testing::HasSubstr("discovery.seed_hosts"));
+    return command;
+  };
+  EXPECT_THAT(command_after_loss_of("data-0"), testing::Not(testing::HasSubstr("initial_master_nodes")));
+  EXPECT_THAT(command_after_loss_of("data-1"), testing::HasSubstr("initial_master_nodes"));
+}
+
 }  // namespace
 }  // namespace esaas::test
