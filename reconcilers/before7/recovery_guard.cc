@@ -223,9 +223,14 @@ IndexNames refused_indices(const View& view, std::string_view purpose, bool alon
   return names;
 }
 
-/// The request was refused for a block of its one index, which has been lifted since.
+bool was_blocked(const state::ElasticsearchRequest& request) {
+  const es::ErrorKind kind = es::kind_of_error(request.why());
+  return request.answered() && (kind == es::ErrorKind::kIndexIsReadOnly || kind == es::ErrorKind::kClusterIsReadOnly);
+}
+
+/// The request was refused for a block of its one index or of the cluster, which has been lifted since.
 bool is_unblocked(const View& view, const state::ElasticsearchRequest& request) {
-  if (!request.answered() || es::kind_of_error(request.why()) != es::ErrorKind::kIndexIsReadOnly) return false;
+  if (!was_blocked(request) || is_read_only(*view.fresh())) return false;
   const auto& indices = view.fresh()->indices;
   const auto index = std::ranges::lower_bound(indices, request.subject(), {}, &IndexInfo::name);
   return index != indices.end() && index->name == request.subject() && !index->is_read_only;
@@ -236,9 +241,7 @@ IndexNames read_only_indices(const View& view) {
   IndexNames names;
   for (const state::ElasticsearchRequest& request : view.cluster().requests()) {
     if (request.purpose() != kSetGuard || request.subject().contains(',')) continue;
-    const es::ErrorKind kind = es::kind_of_error(request.why());
-    const bool is_blocked = kind == es::ErrorKind::kIndexIsReadOnly || kind == es::ErrorKind::kClusterIsReadOnly;
-    if (is_blocked && !is_unblocked(view, request)) names.insert(request.subject());
+    if (was_blocked(request) && !is_unblocked(view, request)) names.insert(request.subject());
   }
   return names;
 }

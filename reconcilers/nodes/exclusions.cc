@@ -28,6 +28,8 @@ bool is_to_be_excluded(const View& view, const Node& node) {
 /// A node that is to be drained is excluded only once its drain can come to an end.
 bool may_be_excluded(const View& view, Draft& draft, const Node& node) {
   if (is_intended(view.cluster(), node) || !node.ever_joined()) return true;
+  // It has started again, still counts as empty, and so must get no new shards.
+  if (node.drain() == state::DRAIN_STATUS_FINISHED) return true;
   if (is_allowed(Before::kExclusion, view, draft, node)) return true;
   if (!view.is_known_and_not_red()) return false;
   // All that the owner has to mend is said at once.

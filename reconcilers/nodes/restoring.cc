@@ -53,9 +53,12 @@ void wait_for_volume(const View& view, Draft& draft, const Node& node, const mod
 }
 
 void leave_own_volume(const View& view, Draft& draft, const Node& node, const model::Kept& kept) {
+  const bool must_stop = may_run(node) && !node.task().kill_intended() && !is_out_of_sight(node);
+  // Asked first, or the hold would change with each offer of the volume.
+  if (must_stop && !is_allowed(Before::kRejoin, view, draft, node)) return draft.check_soon();
   // It is not stopped for a volume that may never come.
   if (!node.task().kill_intended() && !find_volume(view, draft, kept)) return wait_for_volume(view, draft, node, kept);
-  if (may_run(node) && !node.task().kill_intended() && !is_out_of_sight(node))
+  if (must_stop)
     return stop_nodes(view, draft, {&node}, {Before::kRejoin, "It is to start on volume " + kept.name() + "."});
   if (!is_stopped(node) || !is_reserved(node) || awaits_growth_answer(node)) return draft.check_soon();
   keep_place(draft, node, view.now() + view.settings().keep_for, false,

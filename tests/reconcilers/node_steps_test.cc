@@ -9,6 +9,7 @@
 #include "reconcilers/before7/launch/drained_return.h"
 #include "reconcilers/before7/warnings.h"
 #include "reconcilers/nodes/recovery.h"
+#include "reconcilers/nodes/rules/checks.h"
 #include "reconcilers/nodes/stopping/stop.h"
 #include "reconcilers/reconcile.h"
 #include "tests/reconcilers/scene.h"
@@ -131,6 +132,44 @@ TEST(DrainedReturn, WaitsForAnAnswerUnlessItsVoteIsNeeded) {
   EXPECT_TRUE(waits(3, false));
   EXPECT_FALSE(waits(3, true));
   EXPECT_FALSE(waits(2, false));
+}
+
+TEST(DrainedReturn, WaitsForAMasterThatStartsAgainUnlessItKeepsFailing) {
+  Scene scene = Scene::at_rest(3);
+  scene.observation.health.set_status(model::HEALTH_STATUS_UNKNOWN);
+  for (const char* name : {"data-0", "data-1"}) {
+    scene.node(name).mutable_task()->set_state(model::TASK_STATE_FAILED);
+    scene.node(name).mutable_task()->set_joined(false);
+  }
+  scene.node("data-0").mutable_task()->set_reason("REASON_AGENT_DRAINING");
+  for (const std::uint32_t failures : {1U, 2U}) {
+    scene.node("data-1").set_failures(failures);
+    EXPECT_EQ(reconcile::refuse_return_in_silence(reconcile::View(scene.input()), scene.node("data-0")).has_value(),
+              failures == 1);
+  }
+}
+
+TEST(Rejoin, IsNotHeldByAStopThatWaitsForTheClusterToAnswer) {
+  Scene scene = Scene::at_rest(2);
+  scene.node("data-1").mutable_task()->set_kill_intended(true);
+  const auto is_refused = [&] {
+    return reconcile::checks::none_is_stopping(reconcile::View(scene.input()), scene.node("data-0")).has_value();
+  };
+  EXPECT_TRUE(is_refused());
+  state::Hold& hold = *scene.cluster.add_holds();
+  hold.set_rule(rule::kHealthUnknown);
+  hold.set_node("data-1");
+  EXPECT_FALSE(is_refused());
+}
+
+TEST(Restart, OfANodeThatNeverJoinedWaitsForTheControllersFirstQuestion) {
+  Scene scene = Scene::at_rest(3);
+  scene.observation.health.set_status(model::HEALTH_STATUS_UNKNOWN);
+  scene.node("data-0").set_ever_joined(false);
+  reconcile::Input input = scene.input();
+  EXPECT_FALSE(reconcile::checks::health_known_unless_new(reconcile::View(input), scene.node("data-0")));
+  input.observation = nullptr;
+  EXPECT_TRUE(reconcile::checks::health_known_unless_new(reconcile::View(input), scene.node("data-0")));
 }
 
 TEST(LostPlace, OfANewClustersUnstartedNodeCannotBeAdoptedLater) {

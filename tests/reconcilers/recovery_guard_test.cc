@@ -448,6 +448,19 @@ TEST(RecoveryGuard, IsSetAtOnceWhenAnIndexTakesWritesAgain) {
   EXPECT_THAT(asked(recovering), ElementsAre("/books/_settings +9999"));
 }
 
+TEST(RecoveryGuard, IsSetAtOnceWhenTheClusterTakesWritesAgain) {
+  Scene scene = in_step();
+  refuse(scene, reconcile::kSetGuard, "books", "6/cluster read-only");
+  scene.observation.indices[0].is_read_only = false;
+  EXPECT_THAT(asked(scene), ElementsAre("/books/_settings +9999"));
+  EXPECT_FALSE(scene.plans(action::kStopNode));
+  model::Setting& block = scene.observation.persistent_settings.emplace().emplace_back();
+  block.set_key("cluster.blocks.read_only");
+  block.set_value("true");
+  EXPECT_THAT(asked(scene), IsEmpty());
+  EXPECT_TRUE(scene.plans(action::kStopNode));
+}
+
 TEST(RecoveryGuard, IsAskedForTwentyOfThousandsOfRefusedIndicesAtATime) {
   Scene scene = in_step();
   std::string together = "books";

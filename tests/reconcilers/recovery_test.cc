@@ -308,6 +308,18 @@ TEST(LostKill, OfALeavingNodeIsHeldWhileShardsAreOnItAgain) {
   EXPECT_TRUE(scene.holds(rule::kDrainWaitsForShards, "data-3"));
 }
 
+TEST(DrainedNode, IsExcludedAtOnceWhenItRunsAgain) {
+  Scene scene = lost_kill_of_a_leaving_node();
+  scene.node("data-3").mutable_task()->set_kill_intended(false);
+  scene.cluster.clear_exclusions_intended();
+  scene.cluster.clear_exclusions_applied();
+  scene.observation.excluded_nodes = std::vector<std::string>{};
+  scene.observation.health.set_status(model::HEALTH_STATUS_RED);
+  EXPECT_TRUE(scene.plans(action::kSetExclusions));
+  scene.node("data-3").clear_drain();
+  EXPECT_FALSE(scene.plans(action::kSetExclusions));
+}
+
 TEST(LostKill, OfALeavingNodeDoesNotWaitForItsTurnAgain) {
   Scene scene = lost_kill_of_a_leaving_node();
   scene.node("data-2").mutable_restart()->set_seq(7);

@@ -50,7 +50,11 @@ std::optional<Refusal> none_is_starting(const View& view, const Node& node) {
 std::optional<Refusal> none_is_stopping(const View& view, const Node& node) {
   if (node.task().kill_intended()) return std::nullopt;
   for (const Node& other : view.cluster().nodes()) {
-    if (phase_of(other) == NodePhase::kStopping) return taken_by(other, " is being stopped");
+    // A stop that waits for the cluster to answer may be waiting for this node.
+    const bool waits = std::ranges::any_of(view.cluster().holds(), [&](const state::Hold& hold) {
+      return hold.rule() == rule::kHealthUnknown && hold.node() == other.name();
+    });
+    if (phase_of(other) == NodePhase::kStopping && !waits) return taken_by(other, " is being stopped");
   }
   return std::nullopt;
 }

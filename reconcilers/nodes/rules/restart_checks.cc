@@ -63,7 +63,9 @@ std::optional<Refusal> other_instances_are_healthy(const View& view, const Node&
 
 /// Of a node that never joined the cluster has nothing, and may be silent because of it.
 std::optional<Refusal> health_known_unless_new(const View& view, const Node& node) {
-  return node.ever_joined() ? refuse_unknown_health(view) : std::nullopt;
+  // It may have joined while no controller ran, so this one asks once before it believes the log.
+  const bool is_unasked = view.input().observation == nullptr && node.task().state() == model::TASK_STATE_RUNNING;
+  return node.ever_joined() || is_unasked ? refuse_unknown_health(view) : std::nullopt;
 }
 
 /// Of a node that runs and is no member: what is missing may be on it, and it may be on its way back.
