@@ -29,7 +29,12 @@ class AcknowledgedWrites {
     std::uint64_t newest = 0;
     Documents unrecorded = {};  ///< 2.x: they missed a dead replica, and the master has not recorded its failure yet
     std::string primary = {};
-    bool is_given_up = false;  ///< a person accepted that it may stay without a primary
+    bool is_given_up = false;        ///< a person accepted that it may stay without a primary
+    Documents unlisted = {};         ///< those that existed when a person gave up the list of indices
+    Documents of_former_index = {};  ///< the same, once another index has the name. They must still be on a volume
+    Time index_created_at = {};
+
+    [[nodiscard]] Documents readable() const { return documents.without(of_former_index); }
   };
 
   /// Returns the number of the new document.
@@ -49,7 +54,7 @@ class AcknowledgedWrites {
   void check_primary(const ShardKey& key, const std::string& node, const StoredCopy& copy) {
     const Documents unrecorded = std::exchange(shards_[key].unrecorded, {});
     const std::string former = std::exchange(shards_[key].primary, node);
-    const Documents missing = missing_in(key, copy.documents);
+    const Documents missing = shards_[key].readable().without(copy.documents);
     if (!missing.empty())
       stale_primaries_.try_emplace(key, key, node, missing, copy.left_at,
                                    missing.without(unrecorded).empty() ? former : "");
@@ -59,6 +64,17 @@ class AcknowledgedWrites {
     shards_[key].documents = shards_[key].documents.without(lost);
   }
   void give_up(const ShardKey& key) { shards_[key].is_given_up = true; }
+  void give_up_list_of_indices() {
+    for (auto& [key, shard] : shards_) {
+      shard.is_given_up = true;
+      shard.unlisted = shard.documents;
+    }
+  }
+  /// Before `check_primary`. Other masters may have another index of the name.
+  void note_index(const ShardKey& key, Time created_at) {
+    Shard& shard = shards_[key];
+    if (std::exchange(shard.index_created_at, created_at) != created_at) shard.of_former_index = shard.unlisted;
+  }
 
   /// Of all indices, if it is empty. Numbers are not used again, because copies may outlast this.
   void forget(const std::string& index = {}) {

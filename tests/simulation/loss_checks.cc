@@ -84,7 +84,7 @@ void LossChecks::accept_loss(const state::Cluster& cluster, const std::string& v
            state::is_master_eligible(*state::find_group(cluster.spec(), node.group()));
   };
   if (std::ranges::any_of(cluster.nodes(), has_the_list)) return;
-  for (const auto& [key, shard] : writes.shards()) writes.give_up(key);
+  writes.give_up_list_of_indices();
   // From 5 on it also had the only record of which copies are stale.
   if (can::kPromoteStaleCopies.contains(cluster.spec().version())) return;
   for (const state::Node& node : cluster.nodes()) {
@@ -155,7 +155,7 @@ void LossChecks::check_readable(const state::Cluster& cluster) {
       if (led->routing().contains(key)) primary = active_primary(led->routing().at(key));
     }
     if (primary == nullptr && shard.is_given_up) continue;
-    const Documents missing = shard.documents.without(
+    const Documents missing = shard.readable().without(
         primary == nullptr ? Documents{} : led->members().at(primary->node).directory->copies.at(key).documents);
     if (!missing.empty())
       journal_.violate(

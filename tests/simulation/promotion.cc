@@ -52,6 +52,7 @@ void ElectedCluster::publish_routing() {
     if (primary == nullptr) published_.erase(key);
     if (primary == nullptr || !responsive(primary->node) || published_[key] == copies) continue;
     published_[key] = copies;
+    writes_.note_index(key, metadata_->indices.at(key.index).created_at);
     writes_.check_primary(key, members_.at(primary->node).name, stored(key, primary->node));
     const std::uint64_t version = stored(key, primary->node).routing_version + 1;
     for (const RoutedCopy& copy : copies) {

@@ -3,6 +3,7 @@
 // times out is there, or partly, or not at all, or arrives later, until the next fence. Offsets have gaps, and the
 // shared topic is compacted. What was acknowledged is lost only when the brokers go back. One thread.
 
+#include <algorithm>
 #include <array>
 #include <cstdint>
 #include <functional>
@@ -87,7 +88,9 @@ class ModelKafka {
   /// `only_the_log`: as when a replica that was out of sync takes that partition over.
   void go_back(const Disks& disks, bool only_the_log);
 
-  void fail_until(Time until) { down_until_ = until; }
+  /// A second outage does not shorten the first.
+  void fail_until(Time until) { down_until_ = std::max(down_until_, until); }
+  void recover() { down_until_ = {}; }
   /// From now on some writes meet another fate than the plain one; or no longer.
   void set_rough(bool rough) { rough_ = rough; }
   /// When a write last went wrong by itself or arrived late.

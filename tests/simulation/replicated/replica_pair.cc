@@ -229,7 +229,7 @@ bool ReplicaPair::go_back(const ModelKafka::Disks& disks, Duration down, Back ho
 void ReplicaPair::heal() {
   const Time now = excused_at_ = clock_.now();
   ground_.apart_until = now;
-  ground_.kafka.fail_until(now);
+  ground_.kafka.recover();
   ground_.election.split_until(now);
   for (std::size_t which = 0; which < seats_.size(); ++which) {
     Machine& healed = seats_[which].machine;
