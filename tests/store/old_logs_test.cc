@@ -293,6 +293,17 @@ TEST(OldLogs, KeepTakeOvers) {
     EXPECT_TRUE(kinds_below("format-1-take-over/").contains(kind)) << kind;
 }
 
+TEST(OldLogs, KeepThePersistentExclusionOfOldNodes) {
+  const auto fixture = testing::load(kFolder / "format-1-take-over/persistent-exclusion");
+  std::uint64_t seq = 0;
+  EXPECT_TRUE(std::ranges::any_of(fixture.value().records, [&](const std::string& record) {
+    event::Event event;
+    return decode_record(record, ++seq, event) && !event.exclusions_intended().outside_nodes().empty();
+  }));
+}
+
+TEST(OldLogs, KeepRecoveredContainers) { EXPECT_TRUE(kinds_below("format-1-evictions/").contains("task_adopted")); }
+
 TEST(OldLogs, KeepTheTimers) { EXPECT_TRUE(kinds_below("format-1-timers/").contains("timers_changed")); }
 
 TEST(OldLogs, KeepAddresses) { EXPECT_TRUE(kinds_below("format-1-addresses/").contains("address_assigned")); }
