@@ -21,6 +21,7 @@
 #include "reconcilers/clusters/following/direct_clients.h"
 #include "reconcilers/clusters/following/failover.h"
 #include "reconcilers/clusters/following/kept_indices.h"
+#include "reconcilers/clusters/following/report_texts.h"
 #include "reconcilers/clusters/following/stage_events.h"
 #include "reconcilers/clusters/following/write_blocks.h"
 #include "reconcilers/clusters/policies/policy_runs.h"
@@ -61,15 +62,6 @@ bool has_step(const SideOperation& operation, std::string_view name) {
   return std::ranges::count(operation.record().steps(), name, &state::Step::name) != 0;
 }
 
-std::string summary_of(const CopyResult& result) {
-  const std::size_t others = result.obstacles.size() + result.troubles.size();
-  std::string queries =
-      fmt::format("{} of {} queries are answered differently.", result.differences.size(), result.queries);
-  if (others == 0) return queries;
-  return fmt::format("{} that lose documents, change answers or break writes: {}.",
-                     result.queries == 0 ? "Differences" : queries + " Other differences", others);
-}
-
 /// At most kFindingsMax of them, each of one line.
 std::vector<std::string> shown(const std::vector<std::string>& texts, std::string_view prefix = {}) {
   std::vector<std::string> lines;
@@ -78,15 +70,6 @@ std::vector<std::string> shown(const std::vector<std::string>& texts, std::strin
   if (texts.size() > kFindingsMax)
     lines.push_back(fmt::format("{}{} more of this kind are not shown.", prefix, texts.size() - kFindingsMax));
   return lines;
-}
-
-std::string progress_text(const CopyProgress& progress) {
-  const auto mib = [](std::uint64_t bytes) { return static_cast<double>(bytes) / (1 << 20); };
-  const std::string done = fmt::format("Copied {:.1f} of {:.1f} MiB", mib(progress.bytes), mib(progress.bytes_total));
-  if (progress.bytes_per_s == 0) return done + ". No documents were read since the last report.";
-  const auto left = static_cast<std::int64_t>((progress.bytes_total - progress.bytes) / progress.bytes_per_s);
-  return fmt::format("{} at {:.2f} MiB a second; about {} left.", done, mib(progress.bytes_per_s),
-                     to_text(std::chrono::seconds{left + 1}));
 }
 
 /// For the end of a switch's sentence.
