@@ -208,7 +208,8 @@ export default {
       });
     await operator.configure("orders", "Lifecycle rules");
     await operator.remove("404");
-    await operator.fill({ "Delete after": 30 });
+    // The indices are new; only their dates are old.
+    await operator.fill({ "Delete after": 30, "Spare fresh data for": 0 });
     await operator.sees("logs-2020.01.01", operator.fact("Data that is deleted"));
     assert(await operator.find("button", "Apply changes").isDisabled());
     await operator.look("configuration-deletes");
