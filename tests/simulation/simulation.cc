@@ -121,9 +121,7 @@ loop::OptionsOnMesos controller_options() {
 std::size_t masters_on_their_way_out(const state::Cluster& cluster) {
   if (cluster.minimum_master_nodes_applied() != 1) return 0;
   return static_cast<std::size_t>(std::ranges::count_if(cluster.nodes(), [&](const state::Node& node) {
-    // One that was started again for its vote is in the same position until the quorum has been raised.
-    if (!node.removing() || (!node.task().kill_intended() && cluster.minimum_master_nodes_intended() == 1))
-      return false;
+    if (!node.removing() || !node.task().kill_intended()) return false;
     const model::NodeGroup& group = *state::find_group(cluster.spec(), node.group());
     return state::is_master_eligible(group) &&
            (!state::holds_data(group) || node.drain() == state::DRAIN_STATUS_FINISHED);

@@ -67,7 +67,6 @@ void Promises::deleted(const std::string& cluster, const std::string& index, con
   const auto is_gone = [&](const auto& entry) {
     return entry.first.first == index && (id.empty() || entry.first.second == id);
   };
-  if (!id.empty()) debts_[cluster].deleted_at[{index, id}] = clock_.now();
   std::erase_if(debts_[cluster].served, is_gone);
   std::erase_if(debts_[cluster].stranded, is_gone);
 }
@@ -211,8 +210,6 @@ void Promises::check_rescue(const std::string& former, const model::Following& a
       if (key.first == copy::kLostWrites) debts_[after.source()].served[key] = write;
       continue;
     }
-    // The new source had it, and its client deleted it later.
-    if (record == records.end() && debts_[after.source()].deleted_at[key] > write.at) continue;
     if (record != records.end()) {
       // A record that the former source has too was counted for an earlier switch.
       if (serial_in(former, {copy::kLostWrites, record->second}) == 0) ++kept;

@@ -53,7 +53,6 @@ class Promises {
   struct Debts {
     Writes served;
     Writes stranded;
-    std::map<Key, Time> deleted_at;   ///< by a client of this cluster
     Time written_at;                  ///< the last write
     model::Following followed;        ///< until it stopped following
     std::set<std::string> purged;     ///< uuids of indices
