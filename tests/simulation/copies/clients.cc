@@ -43,11 +43,12 @@ bool Clients::write() {
   const std::string id = is_busy ? "busy-" + std::to_string(prng_.below(kBusyIds)) : std::to_string(serial);
   std::optional<copy::Json> source;
   if (!is_busy || prng_.chance(2, 3)) source.emplace(copy::Object{{kSerialField, serial}});
+  const std::int64_t former = promises_.serial_in(cluster->name(), {index->first, id});
   if (contents_.write(*cluster, index->second, id, source) != 200) return false;
   if (source) {
     promises_.wrote(cluster->name(), index->first, id, serial);
   } else {
-    promises_.deleted(cluster->name(), index->first, id);
+    promises_.deleted(cluster->name(), index->first, id, former);
   }
   return true;
 }
@@ -89,7 +90,7 @@ std::string Clients::create(ElectedCluster& cluster, const std::string& name) {
 
 std::string Clients::remove(ElectedCluster& cluster, const std::string& name) {
   if (!contents_.of(cluster).indices.contains(name) || !contents_.remove(cluster, name)) return {};
-  promises_.deleted(cluster.name(), name, "");
+  promises_.deleted(cluster.name(), name, "", 0);
   return "index_deleted " + cluster.name() + " " + name;
 }
 

@@ -63,7 +63,12 @@ void Promises::wrote(const std::string& cluster, const std::string& index, const
   (taker->has_following() ? debts.stranded : debts.served)[{index, id}] = {serial, clock_.now()};
 }
 
-void Promises::deleted(const std::string& cluster, const std::string& index, const std::string& id) {
+void Promises::deleted(const std::string& cluster, const std::string& index, const std::string& id,
+                       std::int64_t serial) {
+  if (serial != 0) {
+    journal_.note(fmt::format("a client of {} deletes write {}", cluster, serial));
+    debts_[cluster].deleted[{index, id}] = serial;
+  }
   const auto is_gone = [&](const auto& entry) {
     return entry.first.first == index && (id.empty() || entry.first.second == id);
   };
@@ -210,6 +215,8 @@ void Promises::check_rescue(const std::string& former, const model::Following& a
       if (key.first == copy::kLostWrites) debts_[after.source()].served[key] = write;
       continue;
     }
+    // The new source had this write or a later one, and a client deleted it there.
+    if (record == records.end() && debts_[after.source()].deleted[key] >= write.serial) continue;
     if (record != records.end()) {
       // A record that the former source has too was counted for an earlier switch.
       if (serial_in(former, {copy::kLostWrites, record->second}) == 0) ++kept;

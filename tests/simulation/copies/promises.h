@@ -24,6 +24,7 @@ inline constexpr char kSerialField[] = "serial";
 class Promises {
  public:
   using Counts = std::map<std::string, std::uint64_t>;
+  using Key = std::pair<std::string, std::string>;  ///< index and id
 
   Promises(const test::SimulationClock& clock, const Ledger& ledger, const Contents& contents, Journal& journal,
            Counts& counts)
@@ -31,8 +32,10 @@ class Promises {
 
   // ---- What a cluster has acknowledged to a client ----
   void wrote(const std::string& cluster, const std::string& index, const std::string& id, std::int64_t serial);
-  /// An empty id: the whole index.
-  void deleted(const std::string& cluster, const std::string& index, const std::string& id);
+  /// An empty id: the whole index. `serial`: of the document that was there, or 0.
+  void deleted(const std::string& cluster, const std::string& index, const std::string& id, std::int64_t serial);
+  /// Of the document there; 0 without one.
+  [[nodiscard]] std::int64_t serial_in(const std::string& cluster, const Key& key) const;
 
   /// A durable event, before the ledger folds it.
   void check(const event::Event& event);
@@ -44,7 +47,6 @@ class Promises {
   void check_caught_up(const std::string& source, const std::string& follower);
 
  private:
-  using Key = std::pair<std::string, std::string>;  ///< index and id
   struct Write {
     std::int64_t serial = 0;
     Time at;
@@ -53,14 +55,13 @@ class Promises {
   struct Debts {
     Writes served;
     Writes stranded;
-    Time written_at;                  ///< the last write
-    model::Following followed;        ///< until it stopped following
-    std::set<std::string> purged;     ///< uuids of indices
-    std::set<std::string> permitted;  ///< uuids of indices whose IndexDropIntended is durable
+    std::map<Key, std::int64_t> deleted;  ///< the serial that a client last deleted here
+    Time written_at;                      ///< the last write
+    model::Following followed;            ///< until it stopped following
+    std::set<std::string> purged;         ///< uuids of indices
+    std::set<std::string> permitted;      ///< uuids of indices whose IndexDropIntended is durable
   };
 
-  /// Of the document there; 0 without one.
-  [[nodiscard]] std::int64_t serial_in(const std::string& cluster, const Key& key) const;
   [[nodiscard]] const model::Request& request_of(const event::Event& event) const;
   void stand_alone(const state::Cluster& cluster);
   void check_undelete(const state::Cluster& cluster, const event::Event& event);
