@@ -151,14 +151,15 @@ void ModelElasticsearch::form(const std::string& cluster) {
 }
 
 void ModelElasticsearch::form(const std::string& cluster, const Component& component) {
-  // Of several in one component (a healed split) the one with a master and most members stays.
+  // Of several in one component (a healed split) the one with a master and most members stays. Without any master, the
+  // election prefers the newest state.
   std::vector<ElectedCluster*> here;
   for (const auto& one : clusters_[cluster]) {
     if (members_in(*one, component) > 0) here.push_back(one.get());
   }
-  std::ranges::sort(here, [&](const ElectedCluster* left, const ElectedCluster* right) {
-    return std::pair(!left->master().empty(), members_in(*left, component)) >
-           std::pair(!right->master().empty(), members_in(*right, component));
+  std::ranges::sort(here, std::greater{}, [&](const ElectedCluster* one) {
+    const bool is_led = !one->master().empty();
+    return std::tuple(is_led, is_led ? 0 : one->metadata().version, members_in(*one, component));
   });
   for (std::size_t i = 1; i < here.size(); ++i) {
     for (const ElasticsearchProcess* process : component) {

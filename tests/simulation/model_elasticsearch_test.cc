@@ -120,6 +120,27 @@ TEST_F(ModelElasticsearchTest, LeavesTheSmallSideOfAPartitionWithoutAMaster) {
   EXPECT_EQ(led()->members().size(), 3U);
 }
 
+TEST_F(ModelElasticsearchTest, ElectsTheNewestStateAfterAPartition) {
+  for (int node = 1; node <= 2; ++node) start(node, 3, 2);
+  pass(20s);
+  make_index(1, 1);
+  for (const int cut_off : {1, 2}) {
+    const int other = 3 - cut_off;
+    model.set_isolated(host(cut_off), true);
+    pass(2min);
+    start(3, 3, 2);
+    pass(1min);
+    const std::string index = "without-" + std::to_string(cut_off);
+    ASSERT_TRUE(led()->create_index(index, {}));
+    model.kill(task_of[3]);
+    pass(1min);
+    model.set_isolated(host(cut_off), false);
+    pass(1min);
+    ASSERT_NE(led(), nullptr);
+    EXPECT_TRUE(led()->metadata().indices.contains(index)) << "node " << other << " has the newer state";
+  }
+}
+
 TEST_F(ModelElasticsearchTest, SplitsWhenTheQuorumIsTooSmall) {
   form(2, 1);
   model.set_isolated(host(1), true);
