@@ -130,6 +130,9 @@ void leave_after_a_crash(const View& view, Draft& draft, const Node& node) {
   if (!node.ever_joined() || !is_reserved(node) || must_start_again(view, node)) return;
   // What was seen before it stopped says nothing about the cluster without it.
   if (!view.answers_without(node)) return draft.check_soon();
+  // All have stopped since that answer, and a cold start of 2.x counts on this node.
+  const auto is_member = [&](const Node& other) { return !view.is_companion(other) && is_joined(other); };
+  if (std::ranges::none_of(view.cluster().nodes(), is_member)) return draft.check_soon();
   draft.act(action::kFinishDrain, drain_finished(node));
 }
 

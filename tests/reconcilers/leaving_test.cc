@@ -137,6 +137,18 @@ TEST(Leaving, AnAnswerFromBeforeTheDrainDoesNotEndIt) {
   EXPECT_TRUE(drains_with(late));
 }
 
+TEST(Leaving, AnAnswerFromBeforeAllNodesStoppedDoesNotEndADrain) {
+  Scene scene = Scene::at_rest(3);
+  scene.cluster.mutable_spec()->mutable_node_groups(0)->set_count(2);
+  state::Node& crashed = scene.node("data-2");
+  crashed.set_removing(true);
+  crashed.mutable_task()->set_state(model::TASK_STATE_FAILED);
+  std::erase(scene.observation.nodes, "data-2");
+  EXPECT_TRUE(scene.plans(action::kFinishDrain));
+  for (const char* name : {"data-0", "data-1"}) scene.node(name).mutable_task()->set_state(model::TASK_STATE_KILLED);
+  EXPECT_FALSE(scene.plans(action::kFinishDrain));
+}
+
 TEST(Leaving, ALeavingNodeThatCrashedIsNotNeededWhileNothingIsRed) {
   World world = full_world();
   world.scale("data", 3);
