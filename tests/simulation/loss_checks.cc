@@ -10,6 +10,7 @@
 #include "core/state/node_facts.h"
 #include "reconcilers/before7/write_stop.h"
 #include "tests/simulation/lacks.h"
+#include "tests/simulation/two_masters.h"
 
 namespace esaas::simulation {
 namespace {
@@ -129,8 +130,14 @@ void LossChecks::check(const event::Event& event) {
 
 void LossChecks::watch() {
   for (const auto& [name, cluster] : ledger_.state().clusters) {
+    if (is_split_by_returned_master(cluster, elasticsearch_)) split_at_[name] = clock_.now();
     for (const auto& [key, stale] : elasticsearch_.writes(name).take_stale_primaries()) {
       if (stale_primary_ || !owes_its_writes(cluster)) continue;
+      if (stale.left_at && split_at_.contains(name) && *stale.left_at <= split_at_.at(name)) {
+        journal_.note("SPLIT of " + key.name() + " in " + name);
+        elasticsearch_.writes(name).excuse(key, stale.missing);
+        continue;
+      }
       if (!stale.tied_with.empty() && !reconcile::writes_to_all_copies(cluster) &&
           stale.left_at > all_stopped_at_[{name, stale.tied_with}]) {
         journal_.note("TIE of " + key.name() + " in " + name);

@@ -2,9 +2,10 @@
 // Checks that clients can read every acknowledged write: when a primary starts, when a volume is given up or destroyed,
 // and at rest. A person's confirmation excuses the writes that only the volume in question had, and no others.
 //
-// One exemption is counted. 2.x acknowledges a write that a dead replica has missed before the master records that. If
-// the primary goes too before then, the copies tie. It is not exempt where the controller blocks writes: when
-// all nodes were stopped to start again, or with action.write_consistency=all.
+// Two exemptions are counted. One is for a copy that fell behind in a split (two_masters.h). The other: 2.x
+// acknowledges a write that a dead replica has missed before the master records that. If the primary goes too before
+// then, the copies tie. It is not exempt where the controller blocks writes: when all nodes were stopped to start
+// again, or with action.write_consistency=all.
 
 #include <set>
 #include <string>
@@ -17,8 +18,9 @@ namespace esaas::simulation {
 
 class LossChecks {
  public:
-  LossChecks(const Ledger& ledger, ModelElasticsearch& elasticsearch, Journal& journal)
-      : ledger_(ledger), elasticsearch_(elasticsearch), journal_(journal) {}
+  LossChecks(const test::SimulationClock& clock, const Ledger& ledger, ModelElasticsearch& elasticsearch,
+             Journal& journal)
+      : clock_(clock), ledger_(ledger), elasticsearch_(elasticsearch), journal_(journal) {}
 
   /// A durable event, before the ledger folds it.
   void check(const event::Event& event);
@@ -28,6 +30,7 @@ class LossChecks {
 
   [[nodiscard]] const std::optional<StalePrimary>& stale_primary() const { return stale_primary_; }
   [[nodiscard]] std::uint64_t ties() const { return ties_; }
+  [[nodiscard]] std::uint64_t splits() const { return split_at_.size(); }
 
  private:
   [[nodiscard]] std::map<ShardKey, Documents> only_on(const state::Cluster& cluster, const std::string& volume,
@@ -36,11 +39,13 @@ class LossChecks {
   void check_spare(const state::Cluster& cluster, const std::string& volume, std::string_view fate);
   void check_readable(const state::Cluster& cluster);
 
+  const test::SimulationClock& clock_;
   const Ledger& ledger_;
   ModelElasticsearch& elasticsearch_;
   Journal& journal_;
   std::optional<StalePrimary> stale_primary_;
   std::map<std::pair<std::string, std::string>, Time> all_stopped_at_;  // by cluster and node
+  std::map<std::string, Time> split_at_;                                // when each cluster was last seen split
   std::uint64_t ties_ = 0;
 };
 

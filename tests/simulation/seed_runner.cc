@@ -73,6 +73,7 @@ struct Totals {
     }
     sums.events += report.events;
     sums.ties += report.ties;
+    sums.splits += report.splits;
     sums.documents += report.documents;
     sums.operations += report.operations;
     sums.steps += report.steps;
@@ -111,6 +112,7 @@ SeedSummary run_seeds(const SeedRange& range) {
                   range.count, range.first, totals.summary.failed, to_text(totals.sums.virtual_time), totals.sums.steps,
                   totals.sums.events, totals.sums.operations, totals.sums.documents);
   if (totals.sums.ties > 0) totals.summary.text += fmt::format("ties of 2.x: {}\n", totals.sums.ties);
+  if (totals.sums.splits > 0) totals.summary.text += fmt::format("splits before 7: {}\n", totals.sums.splits);
   if (!totals.engines_losses.empty())
     totals.summary.text +=
         fmt::format("faults alone defeat the engine in seeds {}\n", fmt::join(totals.engines_losses, ", "));

@@ -25,6 +25,7 @@
 #include "tests/simulation/features/features.h"
 #include "tests/simulation/lacks.h"
 #include "tests/simulation/replicated/replica_faults.h"
+#include "tests/simulation/two_masters.h"
 
 namespace esaas::simulation {
 namespace {
@@ -114,36 +115,6 @@ loop::OptionsOnMesos controller_options() {
   options.settings.proxy_move_max = seconds{120};
   options.ledger_period = seconds{20};  // often enough to be in the way of everything
   return options;
-}
-
-/// Before 7 the last but one master can only be stopped when one is a majority: cut off just then, it elects itself.
-/// Nothing is on it any more, and it ends as soon as it hears that it shall.
-std::size_t masters_on_their_way_out(const state::Cluster& cluster) {
-  if (cluster.minimum_master_nodes_applied() != 1) return 0;
-  return static_cast<std::size_t>(std::ranges::count_if(cluster.nodes(), [&](const state::Node& node) {
-    if (!node.removing() || !node.task().kill_intended()) return false;
-    const model::NodeGroup& group = *state::find_group(cluster.spec(), node.group());
-    return state::is_master_eligible(group) &&
-           (!state::holds_data(group) || node.drain() == state::DRAIN_STATUS_FINISHED);
-  }));
-}
-
-/// Before 7 a majority of two can only be asked for once there are two masters: cut off between its first join and the
-/// moment when it has heard that, the second elects itself. Nothing is on it yet.
-std::size_t masters_on_their_way_in(const state::Cluster& cluster, const ModelElasticsearch& engines) {
-  if (cluster.minimum_master_nodes_applied() == 0) return 0;
-  return std::ranges::any_of(cluster.nodes(),
-                             [&](const state::Node& node) {
-                               const auto process = engines.processes().find(node.task().task_id());
-                               if (process == engines.processes().end() || !process->second.launch.master_eligible)
-                                 return false;
-                               const ElasticsearchProcess& second = process->second;
-                               return second.launch.minimum_master_nodes == 2 && second.minimum_master_nodes == 1 &&
-                                      &node != &cluster.nodes(0) &&
-                                      engines.directories().at(second.volume).copies.empty();
-                             })
-             ? 1
-             : 0;
 }
 
 }  // namespace
@@ -331,10 +302,8 @@ void Simulation::delete_until_empty() {
 void Simulation::watch() {
   clock_.after(seconds{1}, [this] {
     for (const auto& [name, cluster] : ledger_.state().clusters) {
-      if (elasticsearch_.masters_of(name) >
-          1 + masters_on_their_way_out(cluster) + masters_on_their_way_in(cluster, elasticsearch_)) {
+      if (elasticsearch_.masters_of(name) > masters_allowed(cluster, elasticsearch_))
         journal_.violate("cluster " + name + " has two masters");
-      }
     }
     losses_.watch();
     check_restarts();
@@ -655,6 +624,7 @@ SimulationReport Simulation::report() const {
   report.holds_at_the_end = holds_at_the_end_;
   report.notes.assign(journal_.notes().begin(), journal_.notes().end());
   report.ties = losses_.ties();
+  report.splits = losses_.splits();
   report.stale_primary = losses_.stale_primary();
   if (report.stale_primary) report.tape = elasticsearch_.tape();
   return report;

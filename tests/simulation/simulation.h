@@ -109,7 +109,8 @@ struct SimulationReport {
   std::optional<StalePrimary> stale_primary;
   FaultTape tape;  ///< only with a stale primary
   bool is_engines_loss = false;
-  std::uint64_t ties = 0;  ///< see loss_checks.h
+  std::uint64_t ties = 0;    ///< see loss_checks.h
+  std::uint64_t splits = 0;  ///< likewise
 };
 
 class Simulation {
@@ -184,7 +185,7 @@ class Simulation {
   ModelProxies proxies_;
   MesosSide mesos_;
   EffectChecks effects_{clock_, ledger_, elasticsearch_, proxies_, journal_};
-  LossChecks losses_{ledger_, elasticsearch_, journal_};
+  LossChecks losses_{clock_, ledger_, elasticsearch_, journal_};
   std::function<AppendFault(const store::Batch&)> append_fault_;
   Surroundings around_;
   ReplicaPair* pair_ = nullptr;  // the process, if it is replicated
