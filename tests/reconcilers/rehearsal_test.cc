@@ -43,6 +43,16 @@ TEST(Rehearsal, PassesBeforeTheFirstNodeIsStopped) {
   EXPECT_TRUE(world.cluster().rehearsals().empty());
 }
 
+TEST(Rehearsal, ThatEndsWithItsAgentSaysNothingOfTheConfiguration) {
+  World world = made();
+  world.agents_fail_rehearsals = true;
+  world.configure("data", kKey, "500");
+  ASSERT_TRUE(world.settle()) << world.show();
+  EXPECT_EQ(world.events_of(Event::kRehearsalEnded).front().rehearsal_ended().outcome(),
+            event::REHEARSAL_OUTCOME_UNKNOWN);
+  EXPECT_EQ(world.outcomes.back(), "succeeded");
+}
+
 TEST(Rehearsal, ThatFailsEndsTheOperationWithElasticsearchsWordsAndStopsNothing) {
   World world = made();
   world.bad_settings = {kKey};

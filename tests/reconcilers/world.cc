@@ -467,6 +467,7 @@ std::vector<Offer> World::offers() const {
     offer.id = "offer-" + one.id + "-" + std::to_string(state.seq());
     offer.agent_id = one.id;
     offer.hostname = one.hostname;
+    offer.agent_port = one.port;
     offer.role = "es-shop";
     offer.attributes = one.attributes;
     offer.zone = one.zone;
@@ -707,6 +708,10 @@ void World::perform_rehearsal(const event::RehearsalIntended& intent) {
   ended.mutable_task_status_changed()->set_node(intent.node());
   ended.mutable_task_status_changed()->set_task_id(intent.launch().task_id());
   ended.mutable_task_status_changed()->set_state(model::TASK_STATE_FINISHED);
+  if (agents_fail_rehearsals) {
+    ended.mutable_task_status_changed()->set_state(model::TASK_STATE_FAILED);
+    ended.mutable_task_status_changed()->set_reason("REASON_AGENT_RESTARTED");
+  }
   append(std::move(ended));
 }
 

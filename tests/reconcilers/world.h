@@ -30,6 +30,7 @@ struct WorldAgent {
   bool is_up = true;                                                        ///< makes offers
   std::map<std::string, std::pair<std::string, model::Place>> places = {};  ///< by volume id: node and place
   std::map<std::string, reconcile::Quantities> additions = {};  ///< reserved beside a place, by its volume id
+  std::uint16_t port = 0;
 };
 
 /// A copy of a shard, on a node's disk. `target` is where it moves to in the next round.
@@ -87,12 +88,13 @@ class World {
   bool volumes_do_not_grow = false;
   std::vector<std::string> closed_indices;
   bool flushes_are_lost = false;
-  bool index_settings_are_lost = false;       ///< no answer to PUT /INDEX/_settings
-  std::set<std::string> unchangeable;         ///< indices whose settings Elasticsearch refuses to change
-  std::set<std::string> strangers;            ///< nodes that run and do not find the others
-  std::int64_t disk_available_mib = 90'000;   ///< of 100,000, on every node
-  std::set<std::string> bad_plugins;          ///< that no node can install
-  std::set<std::string> bad_settings;         ///< keys with which no node starts
+  bool index_settings_are_lost = false;      ///< no answer to PUT /INDEX/_settings
+  std::set<std::string> unchangeable;        ///< indices whose settings Elasticsearch refuses to change
+  std::set<std::string> strangers;           ///< nodes that run and do not find the others
+  std::int64_t disk_available_mib = 90'000;  ///< of 100,000, on every node
+  std::set<std::string> bad_plugins;         ///< that no node can install
+  std::set<std::string> bad_settings;        ///< keys with which no node starts
+  bool agents_fail_rehearsals = false;
   std::set<std::string> bad_java_homes;       ///< with which none starts either
   std::set<std::string> lost_archives;        ///< of plugins: no agent can fetch them, and does not start the task
   std::uint32_t created_version = 2'030'399;  ///< of the indices

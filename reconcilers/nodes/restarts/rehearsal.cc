@@ -186,9 +186,9 @@ struct Outcome {
   std::string why;
 };
 
-/// What a small node on a strange port may fail by, and a node of the cluster would not.
+/// What a small node on a strange port or its machine may fail by, and a node of the cluster would not.
 bool is_of_the_throwaway(const Node& node) {
-  return node.task().reason().contains("LIMITATION") ||
+  return node.task().reason().contains("LIMITATION") || node.task().reason().starts_with("REASON_AGENT_") ||
          es::kind_of_error(node.failure().why()) == es::ErrorKind::kLacksResources;
 }
 
