@@ -62,6 +62,20 @@ TEST(Placement, KeepsAClusterApartFromItsFollowerWhereItCan) {
   }
 }
 
+TEST(Placement, AvoidsTheMachineOfANodeWhoseAgentHasRegisteredAnew) {
+  for (const int port : {5051, 5052}) {
+    World world(3);
+    world.agents[0].port = 5051;
+    world.create({World::group("data", 1)});
+    ASSERT_TRUE(world.settle());
+    world.agents[1].hostname = world.agents[0].hostname;
+    world.agents[1].port = static_cast<std::uint16_t>(port);
+    world.scale("data", 2);
+    ASSERT_TRUE(world.settle()) << world.show();
+    EXPECT_EQ(world.node("data-1").place().agent_id(), port == 5051 ? "agent-2" : "agent-1");
+  }
+}
+
 TEST(Placement, TakesTheTightestAgentThenTheLowestId) {
   World world(4);
   world.agents[2].free.mem_mib = 2000;

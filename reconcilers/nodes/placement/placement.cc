@@ -32,7 +32,9 @@ class AgentsInUse {
   template <typename Counts>
   AgentsInUse(const View& view, Counts counts) : offers_(view.input().offers), in_use_(offers_.size()) {
     for (const Node& node : view.cluster().nodes()) {
-      if (has_place(node) && counts(node)) add(node.place().agent_id());
+      if (!has_place(node) || !counts(node)) continue;
+      add(node.place().agent_id());
+      add_successor(node.place());
     }
   }
   [[nodiscard]] bool has(std::size_t offer) const { return in_use_[offer]; }
@@ -48,6 +50,15 @@ class AgentsInUse {
   }
 
  private:
+  /// An agent that registers anew has another id, and can make offers before it has shown the node's volume.
+  void add_successor(const model::Place& place) {
+    if (place.agent_port() == 0) return;
+    for (const std::uint32_t i : offers_.of_host(place.hostname())) {
+      const Offer& offer = offers_[i];
+      if (offer.address == place.address() && offer.agent_port == place.agent_port()) add(offer.agent_id);
+    }
+  }
+
   const OfferSet& offers_;
   std::vector<bool> in_use_;
   std::vector<std::uint32_t> list_;

@@ -41,17 +41,27 @@ void OfferSet::clear() {
 
 void OfferSet::forget() {
   of_agents_.clear();
+  of_hosts_.clear();
   values_.clear();
   judged_.clear();
 }
 
-std::span<const std::uint32_t> OfferSet::of_agent(std::string_view agent_id) const {
-  if (of_agents_.empty()) {
-    for (std::uint32_t i = 0; i < offers_.size(); ++i) of_agents_[offers_[i].agent_id].push_back(i);
+std::span<const std::uint32_t> OfferSet::look_up(Index& index, std::string Offer::* field,
+                                                 std::string_view value) const {
+  if (index.empty()) {
+    for (std::uint32_t i = 0; i < offers_.size(); ++i) index[offers_[i].*field].push_back(i);
   }
-  const auto found = of_agents_.find(agent_id);
-  if (found == of_agents_.end()) return {};
+  const auto found = index.find(value);
+  if (found == index.end()) return {};
   return found->second;
+}
+
+std::span<const std::uint32_t> OfferSet::of_agent(std::string_view agent_id) const {
+  return look_up(of_agents_, &Offer::agent_id, agent_id);
+}
+
+std::span<const std::uint32_t> OfferSet::of_host(std::string_view hostname) const {
+  return look_up(of_hosts_, &Offer::hostname, hostname);
 }
 
 const OfferedValues& OfferSet::values_of(std::string_view attribute) const {

@@ -46,18 +46,25 @@ class OfferSet {
 
   /// The agent's offers, taken ones too.
   [[nodiscard]] std::span<const std::uint32_t> of_agent(std::string_view agent_id) const;
+  /// The same of every agent with that hostname.
+  [[nodiscard]] std::span<const std::uint32_t> of_host(std::string_view hostname) const;
   /// Of taken offers too: a zone that one of them showed is a zone. Stays valid until the next `add` or `clear`.
   [[nodiscard]] const OfferedValues& values_of(std::string_view attribute) const;
   /// Valid until the next call, `add` or `clear`.
   [[nodiscard]] const JudgedOffers& judged_by(const Demand& demand) const;
 
  private:
+  using Index = std::unordered_map<std::string_view, std::vector<std::uint32_t>>;
+
   void forget();
+  /// Fills `index` on its first use.
+  std::span<const std::uint32_t> look_up(Index& index, std::string Offer::* field, std::string_view value) const;
 
   std::vector<Offer> offers_;
   std::vector<bool> taken_;
   std::size_t on_hand_ = 0;
-  mutable std::unordered_map<std::string_view, std::vector<std::uint32_t>> of_agents_;
+  mutable Index of_agents_;
+  mutable Index of_hosts_;
   mutable std::map<std::string, OfferedValues, std::less<>> values_;
   mutable std::deque<JudgedOffers> judged_;  // the newest last
 };
