@@ -231,6 +231,7 @@ void apply(Node& node, const event::TaskAdopted& payload, const event::Event& ev
   if (is_own) {
     *task.mutable_inputs() = node.task().inputs();
     task.set_launch_seq(node.task().launch_seq());
+    node.clear_start_id();  // from 7 on it is the task's id, under which the node joins again
   }
   *node.mutable_task() = std::move(task);
   if (is_own) return;

@@ -356,6 +356,29 @@ TEST(EvolveNode, AFailedTaskThatIsAdoptedAgainKeepsWhatItWasLaunchedWith) {
   EXPECT_FALSE(story.node().ever_joined());
 }
 
+TEST(EvolveNode, AFailedTaskThatIsAdoptedAgainMayJoinUnderItsFormerStartId) {
+  NodeStory story;
+  const std::string task = "search.data-0.task-9";
+  auto launch = NodeStory::about();
+  launch.mutable_task_launch_intended()->set_node("data-0");
+  launch.mutable_task_launch_intended()->set_task_id(task);
+  launch.mutable_task_launch_intended()->mutable_inputs()->set_version("7.17.28");
+  story.fold(launch);
+  auto joined = NodeStory::about();
+  joined.mutable_node_joined()->set_node("data-0");
+  joined.mutable_node_joined()->set_task_id(task);
+  joined.mutable_node_joined()->set_start_id(task);
+  story.fold(joined);
+  story.status(task, model::TASK_STATE_FAILED);
+  EXPECT_EQ(story.node().start_id(), task);
+  auto adopted = NodeStory::about();
+  adopted.mutable_task_adopted()->set_node("data-0");
+  adopted.mutable_task_adopted()->set_task_id(task);
+  adopted.mutable_task_adopted()->set_state(model::TASK_STATE_RUNNING);
+  story.fold(adopted);
+  EXPECT_EQ(story.node().start_id(), "");
+}
+
 /// It counts as one that was launched, and as one that may hold something.
 TEST(EvolveNode, AnAdoptedTaskOfANodeThatTheLogNeverSawLaunchedCountsAsLaunched) {
   NodeStory story;
