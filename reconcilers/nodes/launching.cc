@@ -118,13 +118,24 @@ bool starts_before_stop(const View& view, const Node& node) {
          must_heal_before_stop(view.cluster());
 }
 
+/// A node that starts before a stop of all nodes has to fit those that still run, so it starts as it last did. If it
+/// keeps failing so, it gets the present configuration: the last one may have been taken back.
+model::LaunchInputs inputs_at_launch(const View& view, const Node& node) {
+  model::LaunchInputs wanted = state::wanted_inputs(view.cluster(), node);
+  if (!starts_before_stop(view, node)) return wanted;
+  model::LaunchInputs last = node.task().inputs();
+  if (node.failures() < 2 || last.version() != wanted.version()) return last;
+  last.mutable_settings()->Swap(wanted.mutable_settings());
+  last.mutable_plugins()->Swap(wanted.mutable_plugins());
+  return last;
+}
+
 /// Nothing, and a hold, when the version can not be rendered.
 std::optional<event::Event> launch_intended(const View& view, Draft& draft, const Node& node,
                                             std::span<const PlannedPlace> planned, const std::string& offer_id,
                                             std::uint64_t seq) {
   const model::Place& place = *place_of(node, planned);
-  model::LaunchInputs inputs =
-      starts_before_stop(view, node) ? node.task().inputs() : state::wanted_inputs(view.cluster(), node);
+  model::LaunchInputs inputs = inputs_at_launch(view, node);
   auto spec = view.is_companion(node) ? render_companion(view, node, inputs, planned)
                                       : render_engine(view, node, inputs, planned);
   if (!spec) {

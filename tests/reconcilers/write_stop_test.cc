@@ -79,6 +79,30 @@ TEST(WriteStop, ComesBeforeEveryStopOfAllNodes) {
     EXPECT_THAT(steps_of(scene), ElementsAre(puts_read_only("until_all_nodes_stop")));
 }
 
+TEST(WriteStop, StartsAFailedNodeWithoutTheSettingThatWasTakenBack) {
+  for (const std::uint32_t failures : {1U, 2U}) {
+    Scene scene = about_to_be_suspended();
+    scene.observation.health.set_status(model::HEALTH_STATUS_UNKNOWN);
+    state::Node& failed = scene.node("data-1");
+    failed.set_failures(failures);
+    failed.mutable_task()->set_state(model::TASK_STATE_FAILED);
+    model::Setting& setting = *failed.mutable_task()->mutable_inputs()->add_settings();
+    setting.set_key("indices.fielddata.cache.size");
+    setting.set_value("lots");
+    std::ranges::find(scene.offers, failed.place().agent_id(), &reconcile::Offer::agent_id)
+        ->reserved.push_back({.cluster = "search",
+                              .node = failed.name(),
+                              .place = failed.place().volume_id(),
+                              .quantities = reconcile::to_quantities(failed.place().resources()),
+                              .ports = {},
+                              .has_volume = true});
+    const auto actions = scene.plan().actions;
+    const auto launch = std::ranges::find(actions, action::kLaunchNode, &reconcile::Action::name);
+    ASSERT_NE(launch, actions.end());
+    EXPECT_EQ(launch->events[0].task_launch_intended().inputs().settings_size(), failures == 1 ? 1 : 0);
+  }
+}
+
 TEST(WriteStop, NeedsAFlushThatSucceededUnderTheBlock) {
   EXPECT_THAT(steps_of(flushed(seconds{5}, true)), ElementsAre("stop", "stop"));
   EXPECT_THAT(steps_of(flushed(seconds{11}, true)), ElementsAre("/_flush/synced"));
