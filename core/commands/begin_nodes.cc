@@ -186,11 +186,15 @@ Result<Events> go_back_to(const state::Cluster& cluster, const std::string& vers
 }
 
 /// What is wanted changes when the indices have been looked at and the snapshot is there: that is a reconciler's. The
-/// way back, while there is one, needs neither.
+/// way back, while there is one, needs neither. A target above the data's version that was asked for with a snapshot is
+/// reached from that version, as by any upgrade.
 Result<Events> begin(const state::Cluster& cluster, const std::string& id, const model::UpgradeCluster& request) {
   ESAAS_CHECK(must_run(cluster));
   if (model::is_older(request.version(), cluster.spec().version())) {
     ESAAS_TRY(Events events, go_back_to(cluster, request.version()));
+    if (!request.repository().empty() && request.version() != cluster.version_joined()) {
+      ESAAS_TRY(events, go_back_to(cluster, cluster.version_joined()));
+    }
     events.insert(events.begin(), started(id));
     return events;
   }

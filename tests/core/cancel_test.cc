@@ -1,6 +1,7 @@
 // Cancel of what runs: restarts, and operations beside others.
 #include <gtest/gtest.h>
 
+#include "core/commands/begin.h"
 #include "core/commands/decide.h"
 #include "core/commands/operation_queue.h"
 #include "core/model/rule_ids.h"
@@ -422,6 +423,21 @@ TEST(Upgrade, IsJudgedByTheVersionThatTheDataIsOf) {
   story.accept(test::submit_json(R"({"upgrade":{"version":"5.6.16","confirm":"search"}})"));
   change_version(story, "5.6.16");
   EXPECT_EQ(story.refusal(test::submit_json(R"({"upgrade":{"version":"6.8.23"}})")).rule, "supported_upgrade");
+}
+
+TEST(Upgrade, ToAVersionInBetweenStillTakesItsSnapshotFirst) {
+  for (const std::string repository : {"", "nas"}) {
+    Story story = story_of_three_nodes();
+    for (const char* name : {"data-0", "data-1", "data-2"}) join(story, name);
+    story.accept(test::submit_json(R"({"upgrade":{"version":"5.6.16","confirm":"search"}})"));
+    change_version(story, "5.6.16");
+    model::UpgradeCluster request;
+    request.set_version("2.4.6");
+    request.set_repository(repository);
+    const auto events = command::begin(story.cluster(), "op-99", request);
+    ASSERT_TRUE(events) << events.error().detail;
+    EXPECT_EQ(events->back().cluster_version_changed().after(), repository.empty() ? "2.4.6" : "2.3.3");
+  }
 }
 
 TEST(Upgrade, GoesBackBeforeAllNodesWereToldToStop) {

@@ -105,6 +105,7 @@ void EffectChecks::check_upgrade(const event::Event& event) {
   const state::Cluster* cluster = ledger_.state().find_cluster(event.cluster());
   const state::Operation* operation = ledger_.state().find_operation(event.operation_id());
   if (cluster == nullptr || operation == nullptr || operation->request().upgrade().repository().empty()) return;
+  if (event.cluster_version_changed().after() == cluster->version_joined()) return;  // the data stays as it is
   const std::string& repository = operation->request().upgrade().repository();
   const std::string name = "before-" + operation->id();
   const auto snapshots = elasticsearch_.snapshots(event.cluster(), repository, name);
@@ -246,6 +247,7 @@ void EffectChecks::check_kill(const std::string& task_id) {
   // It serves nothing, and finds the successors of its lost masters only by a restart.
   const ElectedCluster* led = elasticsearch_.led_cluster(parsed->cluster);
   if (cluster->has_metadata_lost_seq() && (led == nullptr || !led->state_recovered())) return;
+  if (process->second.started_at > decided_at) return;  // its Pod was still pending
   const bool is_rollout = ledger_.kill_is_a_rollout(task_id);
   if (is_rollout) check_drained(task_id, *cluster);
   const Fact fact = is_rollout || ledger_.kill_is_a_suspension(task_id) ? Fact::kLastOfSeveralCopies : Fact::kLastCopy;

@@ -40,6 +40,7 @@ void ModelElasticsearch::start(const std::string& process, ElasticsearchLaunch l
   ElasticsearchProcess& started = processes_[process];
   started.id = process;
   started.volume = volume;
+  started.started_at = clock_.now();
   started.minimum_master_nodes = launch.minimum_master_nodes;
   started.launch = std::move(launch);
   started.node_id = fmt::format("{:016x}", prng_.next());
@@ -120,6 +121,7 @@ void ModelElasticsearch::kill(const std::string& process) {
 void ModelElasticsearch::end(const std::string& process, bool failed, const std::string& why) {
   const auto found = processes_.find(process);
   if (found == processes_.end()) return;
+  if (failed && !is_sealed_) crashed_.insert(found->second.volume);  // so that its next start is on the tape too
   leave_cluster(found->second);
   processes_.erase(found);
   tell_exit({process, failed, why});

@@ -68,6 +68,7 @@ struct ElasticsearchProcess {
   std::string volume;
   ElasticsearchLaunch launch;
   State state = State::kStarting;
+  Time started_at;
   bool is_paused = false;
   std::string node_id;                     ///< a new one with each start in 2.x; from 5 on its volume's
   std::uint32_t minimum_master_nodes = 0;  ///< in force
