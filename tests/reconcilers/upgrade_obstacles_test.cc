@@ -51,6 +51,18 @@ state::Cluster cluster_of(const std::string& version) {
   return cluster;
 }
 
+TEST(UpgradeObstacles, AnIndexThatWasClosedUnderItsGuardIsOpenedBefore5) {
+  const auto obstacles = [](const char* guard, bool open, const char* target) {
+    IndexInfo books = index("books", k246, open);
+    books.initial_shards = guard;
+    return upgrade_obstacles(cluster_of("2.4.5"), seen({books}), target);
+  };
+  EXPECT_THAT(obstacles("+9999", false, "5.6.16"), ElementsAre(HasSubstr("stale shard copy: books")));
+  EXPECT_THAT(obstacles("+9999", false, "2.4.6"), IsEmpty());
+  EXPECT_THAT(obstacles("+9999", true, "5.6.16"), IsEmpty());
+  EXPECT_THAT(obstacles("+9998", false, "5.6.16"), IsEmpty()) << "it was closed before a node stopped";
+}
+
 TEST(IndexVersions, AreWrittenAsPeopleDo) {
   EXPECT_EQ(model::creator_of(2'030'399), "Elasticsearch 2.3.3");
   EXPECT_EQ(model::creator_of(k5616), "Elasticsearch 5.6.16");

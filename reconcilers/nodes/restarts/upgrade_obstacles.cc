@@ -8,6 +8,7 @@
 #include "core/model/capabilities.h"
 #include "core/model/upgrade_path.h"
 #include "core/state/fleet_state.h"
+#include "reconcilers/before7/recovery_guard.h"
 #include "reconcilers/plan/cluster_settings.h"
 #include "reconcilers/plan/requests/index_replicas.h"
 
@@ -38,6 +39,21 @@ void add_old_system_indices(const state::Cluster& cluster, const Observation& se
       can::kMigrateSystemIndices.contains(cluster.spec().version())
           ? "Migrate them with POST /_migration/system_features, and reindex those that it leaves."
           : "Reindex each into a new index, and give that its name as an alias."));
+}
+
+/// The upgrade removes their guard, and 5.x opens an index of 2.x from whichever copies it finds.
+void add_closed_under_guard(const state::Cluster& cluster, const Observation& seen, const std::string& target,
+                            std::vector<std::string>& obstacles) {
+  if (!can::kPromoteStaleCopies.contains(cluster.spec().version()) || can::kPromoteStaleCopies.contains(target)) return;
+  std::vector<std::string> names;
+  for (const IndexInfo& index : seen.indices) {
+    if (!index.open && (index.initial_shards == kAllNodes || index.initial_shards == kAllCopies))
+      names.push_back(index.name);
+  }
+  if (names.empty()) return;
+  obstacles.push_back(
+      fmt::format("These closed indices may have a stale shard copy: {}. Open them until they are green.",
+                  listed(names, kIndicesShown)));
 }
 
 /// Named by the version that created them, the oldest first.
@@ -100,6 +116,7 @@ std::vector<std::string> upgrade_obstacles(const state::Cluster& cluster, const 
   add_old_indices(seen, target, obstacles);
   add_old_system_indices(cluster, seen, target, obstacles);
   add_too_many_shards(seen, target, obstacles);
+  add_closed_under_guard(cluster, seen, target, obstacles);
   if (cluster.name() == "nodes" && can::kRefuseClusterNamedNodes.contains(target)) {
     obstacles.emplace_back(
         "Elasticsearch 6.x does not start in a cluster named \"nodes\". Restore a snapshot into a cluster of another "
