@@ -5,7 +5,7 @@ namespace esaas::simulation {
 SimulationReport run_with_control(SimulationOptions options,
                                   const std::function<SimulationReport(const SimulationOptions&)>& run) {
   // Starts and elections take other times in a control run, and the loss may depend on their order.
-  constexpr std::uint64_t kVariations = 12;
+  constexpr std::uint64_t kVariations = 48;
   SimulationReport report = run(options);
   const std::optional<StalePrimary>& stale = report.stale_primary;
   if (!stale || !stale->left_at || !stale->is_first_violation) return report;

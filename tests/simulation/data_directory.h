@@ -28,8 +28,9 @@ struct ShardKey {
 struct StoredCopy {
   std::uint64_t allocation_id = 0;
   Documents documents = {};
-  std::uint64_t routing_version = 0;  ///< 2.x: of the last routing in which the copy was active
-  std::optional<Time> left_at = {};   ///< when it stopped getting writes; absent once it has started again
+  std::uint64_t routing_version = 0;          ///< 2.x: of the last routing in which the copy was active
+  std::optional<Time> left_at = {};           ///< when it stopped getting writes; absent once it has started again
+  std::optional<Time> index_created_at = {};  ///< stands for the UUID of its index
 };
 
 struct IndexMetadata {

@@ -11,6 +11,7 @@
 #include "reconcilers/before7/write_stop.h"
 #include "tests/simulation/lacks.h"
 #include "tests/simulation/two_masters.h"
+#include "tests/simulation/voting_configuration.h"
 
 namespace esaas::simulation {
 namespace {
@@ -54,6 +55,19 @@ std::set<ShardKey> in_sync_only_on(const std::map<std::string, DataDirectory>& d
   return shards;
 }
 
+/// From 7 on, masters that are no majority of the voters can never read their list of indices again.
+bool can_elect_without(const std::map<std::string, DataDirectory>& directories, const std::string& volume,
+                       const std::set<std::string>& volumes) {
+  const Metadata* newest = nullptr;
+  std::set<std::string> voters;
+  for (const auto& [name, directory] : directories) {
+    if (!directory.metadata || (name != volume && !volumes.contains(name))) continue;
+    if (newest == nullptr || directory.metadata->version > newest->version) newest = directory.metadata.get();
+    if (name != volume) voters.insert(directory.node_id);
+  }
+  return newest == nullptr || newest->voting.empty() || has_majority(newest->voting, voters);
+}
+
 bool runs_by_the_log(const state::Node& node) { return node.task().state() == model::TASK_STATE_RUNNING; }
 
 }  // namespace
@@ -84,8 +98,10 @@ void LossChecks::accept_loss(const state::Cluster& cluster, const std::string& v
     return is_expected(node) && node.ever_joined() && volume_of(node) != volume && node.kept_volume() != volume &&
            state::is_master_eligible(*state::find_group(cluster.spec(), node.group()));
   };
-  if (std::ranges::any_of(cluster.nodes(), has_the_list)) return;
-  writes.give_up_list_of_indices();
+  const bool is_last = std::ranges::none_of(cluster.nodes(), has_the_list);
+  if (is_last || !can_elect_without(elasticsearch_.directories(), volume, volumes_where(cluster, is_expected)))
+    writes.give_up_list_of_indices();
+  if (!is_last) return;
   // From 5 on it also had the only record of which copies are stale.
   if (can::kPromoteStaleCopies.contains(cluster.spec().version())) return;
   for (const state::Node& node : cluster.nodes()) {

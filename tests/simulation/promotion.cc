@@ -36,7 +36,11 @@ const Member* ElectedCluster::newest_copy(const ShardKey& key) const {
   for (const auto& [id, member] : members_) {
     if (!member.holds_data || closed_.contains(id)) continue;
     if (!responsive(id)) return nullptr;
-    if (member.directory->copies.contains(key)) found.push_back(&member);
+    const auto copy = member.directory->copies.find(key);
+    if (copy == member.directory->copies.end()) continue;
+    // A node does not report a copy of another index of the same name.
+    const Time created_at = metadata_->indices.at(key.index).created_at;
+    if (copy->second.index_created_at.value_or(created_at) == created_at) found.push_back(&member);
   }
   if (found.size() < copies_required(metadata_->indices.at(key.index))) return nullptr;
   return *std::ranges::max_element(found, {}, [&](const Member* member) {
@@ -58,6 +62,7 @@ void ElectedCluster::publish_routing() {
     for (const RoutedCopy& copy : copies) {
       if (!copy.active() || !responsive(copy.node)) continue;
       stored(key, copy.node).routing_version = version;
+      stored(key, copy.node).index_created_at = metadata_->indices.at(key.index).created_at;
       stored(key, copy.node).left_at.reset();
     }
     const bool by_version = oldest_version().major < 5;

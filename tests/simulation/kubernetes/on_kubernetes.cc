@@ -58,6 +58,7 @@ void OnKubernetes::end() {
   for (const std::string& machine : model_.api.all(Kind::kMachine)) {
     model_.cordon(machine, false);
     model_.mark_for_removal(machine, false);
+    if (!is_ready(model_.api.get(machine))) model_.set_reporting(machine, true);
   }
 }
 
@@ -108,6 +109,10 @@ void OnKubernetes::delete_one(Kind kind) {
   if (paths.empty() || !model_.is_api_up) return;
   const std::string& path = prng_.pick(paths);
   happen(fmt::format("{}_deleted {}", names_of(kind).plural, path));
+  if (kind == Kind::kPod) {
+    installation_.elasticsearch.record_drain(
+        text_at(model_.api.get(path), {"metadata", "annotations", kubernetes::kTaskAnnotation}));
+  }
   model_.api.serve({"DELETE", path});
 }
 
