@@ -440,6 +440,21 @@ std::vector<std::string> unguarded_for(const View& view, const Node& node) {
   return names;
 }
 
+/// After a start of all nodes, each replica is stale until it has recovered. These indices lack no copy, so kAllCopies
+/// protects them then, and lets them start without the controller.
+std::vector<std::string> whole_and_unguarded(const View& view) {
+  if (view.cluster().phase() == state::CLUSTER_PHASE_DELETING) return {};
+  if (!can::kPromoteStaleCopies.contains(view.cluster().spec().version())) return {};
+  const CopiesByIndex indices = copies_by_index(view);
+  const IndexNames read_only = read_only_indices(view);
+  std::vector<std::string> names;
+  for (const IndexInfo& index : view.fresh()->indices) {
+    if (!index.open || is_ours(index) || read_only.contains(index.name)) continue;
+    if (may_be_guarded(view, index, indices) && indices.at(index.name).all_started) names.push_back(index.name);
+  }
+  return names;
+}
+
 /// A running node has dropped out since the full restart began, and it or its copies are not back. If the engine has
 /// promoted an older copy meanwhile, the absent one may have as high a version, which no guard can tell.
 bool heals_before_full_restart(const View& view) {
@@ -474,6 +489,9 @@ void reconcile_recovery_guard(const View& view, Draft& draft) {
   const bool in_step = !nodes_in_step(view).empty();
   const bool stops_all = view.cluster().full_restart().prepared() && !view.cluster().full_restart().stopped();
   if (!in_step && stops_all && (view.fresh() == nullptr || view.is_known_and_not_red())) return;
+  const auto is_member = [&](const Node& node) { return !view.is_companion(node) && is_joined(node); };
+  // The answer is from before all nodes stopped.
+  if (view.fresh() != nullptr && std::ranges::none_of(view.cluster().nodes(), is_member)) return;
   const bool waits = repeat_unanswered(view, draft, {kSetGuard, kTakeGuardAway});
   if (waits || !sees_all_answers(view)) {
     for (const std::string_view rule :
@@ -508,7 +526,7 @@ bool wait_for_guard(const View& view, Draft& draft, const Node* node) {
     return true;
   if (is_ending_writes(view) || (node != nullptr && (!is_joined(*node) || !is_in_step(view, *node)))) return true;
   if (node != nullptr && !needs_guard(view, *node)) return true;
-  const std::vector<std::string> names = node == nullptr ? exposed_to_stale_copies(view) : unguarded_for(view, *node);
+  std::vector<std::string> names = node == nullptr ? exposed_to_stale_copies(view) : unguarded_for(view, *node);
   // A removal of the guard may be newer than the observation.
   const bool is_known = sees_all_answers(view) && (node == nullptr || knows_of_every_node(view));
   if (names.empty() && node == nullptr && heals_before_full_restart(view)) {
@@ -517,13 +535,15 @@ bool wait_for_guard(const View& view, Draft& draft, const Node* node) {
                {"The nodes stop once every data node has joined again and its shard copies are started.", {}});
     return false;
   }
+  const std::string_view value = names.empty() ? kAllCopies : kAllNodes;
+  if (names.empty() && node == nullptr) names = whole_and_unguarded(view);
   if (names.empty()) return is_known && !repeat_unanswered(view, draft, {kSetGuard, kTakeGuardAway});
   std::string why = node == nullptr ? "The nodes stop once Elasticsearch confirms that stale shard copies cannot "
                                       "become primary (index.recovery.initial_shards)."
                                     : "The node stops once Elasticsearch confirms that stale shard copies cannot "
                                       "become primary (index.recovery.initial_shards).";
   if (node == nullptr && !repeat_unanswered(view, draft, {kSetGuard, kTakeGuardAway}) && is_known)
-    ask_for(view, draft, kSetGuard, kAllNodes, names, why);
+    ask_for(view, draft, kSetGuard, value, names, why);
   draft.hold(rule::kWaitsForRecoveryGuard, name, {std::move(why), {figure("indices", listed(names))}});
   return false;
 }

@@ -274,6 +274,9 @@ TEST(RecoveryGuard, IsSeenBeforeAllNodesStopWhereACopyMayBeStale) {
     EXPECT_THAT(asked(scene), ElementsAre("/books/_settings +9999"));
     EXPECT_FALSE(stops(scene, stop));
     std::ranges::find(scene.observation.indices, "books", &reconcile::IndexInfo::name)->initial_shards = "+9999";
+    EXPECT_THAT(asked(scene), ElementsAre("/whole/_settings all")) << "its replica is stale after the next start";
+    EXPECT_FALSE(stops(scene, stop));
+    std::ranges::find(scene.observation.indices, "whole", &reconcile::IndexInfo::name)->initial_shards = "all";
     EXPECT_TRUE(stops(scene, stop));
   }
 }

@@ -23,11 +23,12 @@ void set_read_only(std::optional<std::vector<model::Setting>>& settings, std::st
   setting.set_value(std::string(value));
 }
 
-/// Two nodes of 2.3.3, each with a copy of "books".
+/// Two nodes of 2.3.3, each with a copy of "books", which is guarded.
 Scene about_to_be_suspended() {
   Scene scene = Scene::at_rest(2);
   scene.cluster.set_phase(state::CLUSTER_PHASE_SUSPENDED);
   scene.observation.indices.push_back({.name = "books", .shards = 1, .replicas = 1, .auto_expand_replicas = {}});
+  scene.observation.indices.back().initial_shards = "all";
   for (const char* node : {"data-0", "data-1"})
     scene.observation.shards.push_back({"books", 0, node[5] == '0', reconcile::ShardState::kStarted, node, ""});
   return scene;
@@ -222,12 +223,14 @@ TEST(WriteStop, LeavesTheOwnersBlockAlone) {
   set_read_only(scene.observation.transient_settings, "true");
   EXPECT_THAT(steps_of(scene), ElementsAre("/_flush/synced"));
   scene.cluster.set_phase(state::CLUSTER_PHASE_RUNNING);
+  scene.observation.indices[0].initial_shards.clear();
   EXPECT_THAT(steps_of(scene), IsEmpty());
 }
 
 TEST(WriteStop, IsLiftedWhenTheStopIsCalledOff) {
   Scene scene = flushed(seconds{5}, true);
   scene.cluster.set_phase(state::CLUSTER_PHASE_RUNNING);
+  scene.observation.indices[0].initial_shards.clear();
   EXPECT_THAT(steps_of(scene), ElementsAre(puts_read_only("false")));
   set_read_only(scene.observation.persistent_settings, "true");
   EXPECT_THAT(steps_of(scene), ElementsAre(puts_read_only("true")));
@@ -236,6 +239,7 @@ TEST(WriteStop, IsLiftedWhenTheStopIsCalledOff) {
 TEST(WriteStop, IsLiftedBeforeAResumeEnds) {
   Scene scene = about_to_be_suspended();
   scene.cluster.set_phase(state::CLUSTER_PHASE_RUNNING);
+  scene.observation.indices[0].initial_shards.clear();
   scene.operation.set_id("op-1");
   scene.operation.mutable_request()->mutable_resume();
   ASSERT_TRUE(scene.plans(action::kFinishOperation));

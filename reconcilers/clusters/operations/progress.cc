@@ -241,9 +241,10 @@ void reconcile_outcome(const View& view, Draft& draft) {
   const std::optional<Outcome> outcome = outcome_of(view, *operation);
   if (!outcome) return hold_for_health(view, draft);
   const bool has_cluster = view.cluster().phase() == state::CLUSTER_PHASE_RUNNING;
-  // What was guarded for a stop of all nodes had a copy missing before, and may go on so.
+  // An index that was guarded for a stop of all nodes may have lacked a copy before, and may go on so.
   const bool brings_back = operation->request().has_resume() || operation->request().has_undelete();
-  if (has_cluster && !brings_back && outcome->status == model::OPERATION_STATUS_SUCCEEDED &&
+  const bool may_stay = brings_back && view.cluster().health().status() != model::HEALTH_STATUS_GREEN;
+  if (has_cluster && !may_stay && outcome->status == model::OPERATION_STATUS_SUCCEEDED &&
       !wait_for_guard_to_go(view, draft, "The operation ends")) {
     return;
   }
