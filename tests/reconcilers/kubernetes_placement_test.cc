@@ -72,6 +72,17 @@ class KubernetesPlacement : public ::testing::Test {
   state::Cluster books_;
 };
 
+TEST_F(KubernetesPlacement, APlaceholderLeavesTheMachineOfAKeptLocalVolumeToItsNode) {
+  place(*books_.add_nodes(), "").set_place_status(state::PLACE_STATUS_INTENDED);
+  model::Kept& kept = *books_.mutable_kept()->add_items();
+  kept.set_name(books_.nodes(2).place().volume_id());
+  kept.mutable_volume()->set_hostname("n2");
+  EXPECT_THAT(required(1), HasSubstr(R"("NotIn","values":["n2"])"));
+  EXPECT_THAT(required(2), Not(HasSubstr("n2")));
+  kept.mutable_volume()->set_roams(true);
+  EXPECT_THAT(required(1), Not(HasSubstr("n2")));
+}
+
 TEST_F(KubernetesPlacement, UnderKarpenterAPlaceholderNamesOnlyTheMachinesOfNodesThatMayHaveNoPod) {
   EXPECT_THAT(required(1), HasSubstr(R"("NotIn","values":["n1"])"));
   put_machine("n3", {{"karpenter.sh/nodepool", "default"}});

@@ -10,6 +10,7 @@
 #include "core/model/constraint_rules.h"
 #include "core/model/ids.h"
 #include "core/state/fleet_state.h"
+#include "core/state/kept.h"
 #include "core/state/node_facts.h"
 #include "core/state/platforms.h"
 #include "reconcilers/kubernetes/manifests/overlay.h"
@@ -151,6 +152,14 @@ bool can_go_unnamed(const Node& node, const Node& other) {
   return keeps_its_pod && (!state::is_reserved(node) || other.place().roams());
 }
 
+/// The machine to which a kept volume binds a node that has not been scheduled yet; empty if there is none.
+std::string_view machine_of_kept_volume(const state::Cluster& cluster, const Node& node) {
+  if (state::is_reserved(node)) return {};
+  const model::Kept* kept =
+      state::find_kept(cluster, node.has_kept_volume() ? node.kept_volume() : node.place().volume_id());
+  return kept == nullptr || kept->volume().roams() ? std::string_view() : kept->volume().hostname();
+}
+
 /// Anti-affinity sees only Pods, and a node has none while it restarts. Its volume or its zone may allow no other
 /// machine. But Karpenter starts no machine for a Pod that names any, by field or by label.
 std::set<std::string_view> machines_to_avoid(const Owner& owner, const Node& node, const state::Fleet& head,
@@ -161,6 +170,10 @@ std::set<std::string_view> machines_to_avoid(const Owner& owner, const Node& nod
     if (!state::is_unscheduled(other) && model::platform_of(other.place()) == owner.options.name &&
         keep_apart(owner.cluster, node, other) && !(names_few && can_go_unnamed(node, other)))
       names.insert(other.place().hostname());
+    const std::string_view bound_to = machine_of_kept_volume(owner.cluster, other);
+    if (!bound_to.empty() && bound_to != machine_of_kept_volume(owner.cluster, node) &&
+        keep_apart(owner.cluster, node, other))
+      names.insert(bound_to);
   }
   for (const state::Evacuation& one : head.evacuations()) {
     // The scheduler sees a cordon itself, and its end too.
