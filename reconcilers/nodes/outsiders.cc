@@ -133,7 +133,11 @@ std::string advice_on_silence(const View& view) {
   const bool is_alone = std::ranges::count_if(nodes, is_engine) == 1;
   if (!is_alone) advice += "Look for a node that does not answer. ";
   advice += how_to_restart(view, is_alone ? std::ranges::find_if(nodes, is_engine)->name() : "NODE");
-  if (!view.has_no_master()) return advice;
+  // Not by the last answer: a slow cluster's comes and goes, and the hold would be logged again each time.
+  const auto replaces_lost_master = [&](const Node& node) {
+    return view.is_master_eligible(node) && !node.ever_joined();
+  };
+  if (view.cluster().kept().items().empty() && std::ranges::none_of(nodes, replaces_lost_master)) return advice;
   return advice + " If a master was given up, the others may lack its vote: restore its volume if `esaas kept list " +
          view.cluster().name() + "` has it, or restore a snapshot into a new cluster.";
 }

@@ -299,6 +299,20 @@ TEST(MinimumMasterNodes, ASecondMasterStartsThoughTheOnlyOneIsSilent) {
   EXPECT_EQ(world.cluster().minimum_master_nodes_applied(), 2U);
 }
 
+TEST(MinimumMasterNodes, TheAdviceOnALostVoteDoesNotChangeWithEachAnswer) {
+  Scene scene = Scene::at_rest(3);
+  scene.now += std::chrono::minutes{20};
+  scene.observation.observed_at = scene.now;
+  scene.observation.health.set_status(model::HEALTH_STATUS_UNKNOWN);
+  scene.cluster.mutable_health()->set_status(model::HEALTH_STATUS_UNKNOWN);
+  scene.node("data-2").set_ever_joined(false);
+  for (const bool has_no_master : {false, true}) {
+    scene.observation.has_no_master = has_no_master;
+    const auto holds = scene.plan().holds;
+    EXPECT_TRUE(std::ranges::any_of(holds, [](const auto& hold) { return hold.why.contains("may lack its vote"); }));
+  }
+}
+
 /// data-2 was lost between the raise for data-3 and its launch; the answer to the raise was lost with it.
 TEST(MinimumMasterNodes, ANewMasterBringsTheVoteThatItsOwnQuorumTook) {
   Scene scene = Scene::at_rest(3);
@@ -332,6 +346,10 @@ TEST(MinimumMasterNodes, ANewMasterBringsTheVoteThatItsOwnQuorumTook) {
   EXPECT_TRUE(scene.holds(rule::kMinimumMasterNodesFirst, "data-3")) << "an election takes its time";
   scene.cluster.set_health_since_at_us(to_us(scene.now - std::chrono::minutes{2}));
   EXPECT_TRUE(scene.plans(action::kLaunchNode));
+  scene.node("data-2").mutable_task()->set_state(model::TASK_STATE_RUNNING);
+  scene.node("data-2").mutable_task()->set_joined(false);
+  EXPECT_TRUE(scene.holds(rule::kMinimumMasterNodesFirst, "data-3")) << "enough run, so one of them is out of reach";
+  scene.node("data-2").mutable_task()->set_state(model::TASK_STATE_LOST);
   scene.observation.has_no_master = false;
   EXPECT_FALSE(scene.plans(action::kLaunchNode)) << "they may have one that only the controller cannot reach";
   scene.observation.has_no_master = true;

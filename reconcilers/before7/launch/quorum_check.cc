@@ -17,10 +17,14 @@ bool lacks_its_vote(const View& view, std::uint32_t needed) {
   const std::uint32_t required =
       std::max(view.cluster().minimum_master_nodes_intended(), view.cluster().minimum_master_nodes_applied());
   if (!view.has_no_master() || required < needed) return false;
-  const auto votes = std::ranges::count_if(view.cluster().nodes(), [&](const Node& node) {
-    return view.is_master_eligible(node) && is_joined(node) && node.task().state() == model::TASK_STATE_RUNNING;
-  });
-  return static_cast<std::uint32_t>(votes) + 1 == required;
+  std::uint32_t votes = 0;
+  for (const Node& node : view.cluster().nodes()) {
+    if (!view.is_master_eligible(node) || node.task().state() != model::TASK_STATE_RUNNING) continue;
+    // It may be empty, and with the new one elect a master that lacks the newest state.
+    if (!is_joined(node)) return false;
+    ++votes;
+  }
+  return votes + 1 == required;
 }
 
 /// A cluster that was never seen takes no setting, so each master has the quorum that it was started with.
