@@ -247,7 +247,9 @@ void EffectChecks::check_kill(const std::string& task_id) {
   // It serves nothing, and finds the successors of its lost masters only by a restart.
   const ElectedCluster* led = elasticsearch_.led_cluster(parsed->cluster);
   if (cluster->has_metadata_lost_seq() && (led == nullptr || !led->state_recovered())) return;
-  if (process->second.started_at > decided_at) return;  // its Pod was still pending
+  // Its Pod was given up as unschedulable just as it found a machine.
+  const bool is_member = led != nullptr && led->members().contains(process->second.node_id);
+  if (node != nullptr && node->task().state() == model::TASK_STATE_DROPPED && !is_member) return;
   const bool is_rollout = ledger_.kill_is_a_rollout(task_id);
   if (is_rollout) check_drained(task_id, *cluster);
   const Fact fact = is_rollout || ledger_.kill_is_a_suspension(task_id) ? Fact::kLastOfSeveralCopies : Fact::kLastCopy;

@@ -40,7 +40,6 @@ void ModelElasticsearch::start(const std::string& process, ElasticsearchLaunch l
   ElasticsearchProcess& started = processes_[process];
   started.id = process;
   started.volume = volume;
-  started.started_at = clock_.now();
   started.minimum_master_nodes = launch.minimum_master_nodes;
   started.launch = std::move(launch);
   started.node_id = fmt::format("{:016x}", prng_.next());
@@ -211,6 +210,13 @@ bool ModelElasticsearch::write_document(const std::string& cluster, const std::s
   if (is_sealed_ || led == nullptr) return false;
   record([=](ModelElasticsearch& model) { model.write_document(cluster, index); });
   return led->write_document(index);
+}
+
+bool ModelElasticsearch::set_closed(const std::string& cluster, const std::string& index, bool closed) {
+  ElectedCluster* led = led_cluster(cluster);
+  if (is_sealed_ || led == nullptr || !(closed ? led->close_index(index) : led->open_index(index))) return false;
+  record([=](ModelElasticsearch& model) { model.set_closed(cluster, index, closed); });
+  return true;
 }
 
 bool ModelElasticsearch::delete_index(ElectedCluster& cluster, const std::string& index) {

@@ -68,7 +68,6 @@ struct ElasticsearchProcess {
   std::string volume;
   ElasticsearchLaunch launch;
   State state = State::kStarting;
-  Time started_at;
   bool is_paused = false;
   std::string node_id;                     ///< a new one with each start in 2.x; from 5 on its volume's
   std::uint32_t minimum_master_nodes = 0;  ///< in force
@@ -142,6 +141,8 @@ class ModelElasticsearch {
   // ---- Users ----
   /// Writes one document through whatever node takes it. False: nobody took it.
   bool write_document(const std::string& cluster, const std::string& index);
+  /// By its owner, so a control run repeats it.
+  bool set_closed(const std::string& cluster, const std::string& index, bool closed);
   /// Also from the volumes of nodes that are away, as by the tombstones of 5.0 and later. False: it is refused.
   bool delete_index(ElectedCluster& cluster, const std::string& index);
   /// Called when a member has ended, before any other node has noticed: the moment of a write that was under way.

@@ -154,10 +154,10 @@ void Workload::change_indices(const state::Cluster& cluster) {
       break;
     }
     case 0:
-      if (led->close_index("books")) journal_.note("close books of " + cluster.name());
+      if (elasticsearch_.set_closed(cluster.name(), "books", true)) journal_.note("close books of " + cluster.name());
       break;
     case 1:
-      if (led->open_index("books")) journal_.note("open books of " + cluster.name());
+      if (elasticsearch_.set_closed(cluster.name(), "books", false)) journal_.note("open books of " + cluster.name());
       break;
     default: {
       IndexMetadata settings;
@@ -182,9 +182,7 @@ void Workload::stop() {
   acting_ = false;
   continue_paused();
   for (const auto& [name, cluster] : ledger_.state().clusters) {
-    ElectedCluster* led = elasticsearch_.led_cluster(name);
-    if (led == nullptr) continue;
-    for (const char* index : {"books", "more"}) led->open_index(index);
+    for (const char* index : {"books", "more"}) elasticsearch_.set_closed(name, index, false);
   }
 }
 
