@@ -169,6 +169,21 @@ TEST(DrainedReturn, StopsWaitingForAMasterThatRunsAndNeverJoins) {
   EXPECT_TRUE(waits(minutes{10}, false)) << "it may have joined unseen";
 }
 
+TEST(Budget, AGrowthThatWasGivenUpGoesBeforeNoOtherRestart) {
+  Scene scene = Scene::at_rest(3);
+  scene.node("data-1").mutable_restart();
+  scene.node("data-1").mutable_task()->set_state(model::TASK_STATE_KILLED);
+  const auto is_refused = [&] {
+    return reconcile::checks::within_budget(reconcile::View(scene.input()), scene.node("data-0")).has_value();
+  };
+  state::Growth& growth = *scene.node("data-0").mutable_growth();
+  growth.set_status(state::GROWTH_STATUS_RESERVED);
+  EXPECT_FALSE(is_refused());
+  growth.set_status(state::GROWTH_STATUS_REFUSED);
+  growth.set_unreserve_operation("search.data-0.unreserve-9");
+  EXPECT_TRUE(is_refused());
+}
+
 TEST(Rejoin, IsNotHeldByAStopThatWaitsForTheClusterToAnswer) {
   Scene scene = Scene::at_rest(2);
   scene.node("data-1").mutable_task()->set_kill_intended(true);

@@ -23,7 +23,7 @@ bool goes_first(const Node& node, const Node& other, bool is_ahead) {
 
 std::optional<Refusal> within_budget(const View& view, const Node& node) {
   // A restart waits for nodes that leave or grow, so those wait only for others that run with data or a vote.
-  const bool has_priority = node.removing() || node.has_growth();
+  const bool has_priority = node.removing() || keeps_from_launch(node);
   bool is_ahead = false;
   for (const Node& other : view.cluster().nodes()) {
     if (&other == &node) is_ahead = true;
