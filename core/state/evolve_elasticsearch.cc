@@ -125,6 +125,7 @@ void apply(Cluster& cluster, const event::FullRestartStopped&, const event::Even
   if (cluster.has_full_restart()) cluster.mutable_full_restart()->set_stopped(true);
   // Transient settings are lost with the last master.
   cluster.clear_exclusions_left();
+  if (cluster.has_allocation_left() && cluster.allocation_intended().empty()) cluster.clear_allocation_applied();
   cluster.clear_allocation_left();
 }
 

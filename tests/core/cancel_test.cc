@@ -440,6 +440,20 @@ TEST(Upgrade, ToAVersionInBetweenStillTakesItsSnapshotFirst) {
   }
 }
 
+TEST(Upgrade, From2xOwesNoTransientAllocationSettingOnceAllNodesHaveStopped) {
+  Story story = story_of_three_nodes();
+  std::vector<event::Event> events(4);
+  events[0].mutable_allocation_intended()->set_enable("primaries");
+  events[1].mutable_allocation_applied()->set_enable("primaries");
+  events[2].mutable_allocation_intended()->set_owners("none");
+  events[3].mutable_full_restart_stopped();
+  for (event::Event& event : events) {
+    event.set_cluster("search");
+    story.fold(event);
+  }
+  EXPECT_EQ(story.cluster().allocation_applied(), "");
+}
+
 TEST(Upgrade, GoesBackBeforeAllNodesWereToldToStop) {
   Story story = story_of_three_nodes();
   for (const char* name : {"data-0", "data-1", "data-2"}) join(story, name);
