@@ -84,6 +84,9 @@ void MesosSide::return_agent(const std::string& name) {
 
 void MesosSide::remove_agent(const std::string& name) {
   away_.insert(name);
+  for (const embedded::TaskView& task : model_.tasks()) {
+    if (task.agent_id == ids_.at(name)) elasticsearch_.record_drain(task.key.task_id);
+  }
   model_.agent_removed(ids_.at(name), clock_.now());
   pump();
   stop_agent(name);

@@ -70,7 +70,11 @@ void WayOut::accept_fewer_copies(const state::Cluster& cluster) {
 
 /// Only where others wait for their copies. Their machines never return.
 void WayOut::give_up_gone_nodes(const state::Cluster& cluster) {
-  if (std::ranges::count(cluster.holds(), rule::kWaitsForNewestCopy, &state::Hold::rule) == 0) return;
+  const auto waits_for_copies = [](const state::Hold& hold) {
+    return hold.rule() == rule::kWaitsForNewestCopy ||
+           (hold.rule() == rule::kWaitsForMaster && hold.why().contains("esaas cluster node-lost"));
+  };
+  if (std::ranges::none_of(cluster.holds(), waits_for_copies)) return;
   for (const state::Node& node : cluster.nodes()) {
     if (node.task().state() != model::TASK_STATE_GONE_BY_OPERATOR) continue;
     workload_.ask(command::DeclareLost{.agent = {}, .cluster = cluster.name(), .node = node.name(), .reason = "gone"});
