@@ -528,7 +528,7 @@ bool wait_for_guard(const View& view, Draft& draft, const Node* node) {
   if (node != nullptr && !needs_guard(view, *node)) return true;
   std::vector<std::string> names = node == nullptr ? exposed_to_stale_copies(view) : unguarded_for(view, *node);
   // A removal of the guard may be newer than the observation.
-  const bool is_known = sees_all_answers(view) && (node == nullptr || knows_of_every_node(view));
+  const bool is_known = sees_all_answers(view) && knows_of_every_node(view);
   if (names.empty() && node == nullptr && heals_before_full_restart(view)) {
     repeat_unanswered(view, draft, {kSetGuard, kTakeGuardAway});
     draft.hold(rule::kWaitsForRecoveryGuard, name,

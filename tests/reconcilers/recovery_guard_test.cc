@@ -297,6 +297,13 @@ TEST(RecoveryGuard, IsSeenBeforeAFullRestartAndStaysUntilAllHaveStopped) {
   }
 }
 
+TEST(RecoveryGuard, IsNotSkippedOnAnAnswerFromBeforeANodeFailed) {
+  Scene scene = suspended_without_a_replica("+9999");
+  ASSERT_TRUE(stops(scene, action::kSuspendCluster));
+  scene.node("data-1").mutable_task()->set_state(model::TASK_STATE_FAILED);
+  EXPECT_FALSE(stops(scene, action::kSuspendCluster));
+}
+
 TEST(RecoveryGuard, KeepsNoSuspensionWaitingInVain) {
   Scene everywhere = suspended_without_a_replica();
   for (const char* node : {"data-1", "data-2"})
