@@ -22,7 +22,6 @@ class UnderWrites(Killing):
         super().__init__(esaas, "search")
         self.writers = {}
         self.counts = None
-        self.red_by_hand = []  # the kinds of kills after which the test itself turned the cluster red
         self.own_volumes = None  # by node, where each has to be in the end
 
     # --- what is asked and seen ---
@@ -130,7 +129,6 @@ class UnderWrites(Killing):
         commands = [{"cancel": {"index": copy["index"], "shard": int(copy["shard"]), "node": copy["node"], "allow_primary": True}}
                     for copy in copies if copy["prirep"] == "p" and (copy["index"], copy["shard"]) in stuck]
         ask(self.known[0], "/_cluster/reroute", {"commands": commands}, "POST", 60)
-        self.red_by_hand = [ANOTHER]  # a cancelled primary is red for a moment
         self.report(f"OpenSearch left these shards stuck, and their primaries were reopened by hand: {stuck}")
 
     # --- the clients ---
@@ -159,7 +157,7 @@ class UnderWrites(Killing):
         assert not any(missing.values()), f"acknowledged documents are missing: {missing}"
         assert not absent, f"acknowledged documents were not there for a while: {absent[:10]}"
         if not red_is_announced:
-            assert self.counts.red_seconds(TWO_REPLICAS, besides=[TWO, *self.red_by_hand]) == 0, "red with two replicas"
+            assert self.counts.red_seconds(TWO_REPLICAS, besides=[TWO]) == 0, "red with two replicas"
             assert self.counts.red_seconds(ONE_REPLICA, besides=[ANOTHER, TWO]) == 0, "red where another node was not killed"
         assert all(row.acknowledged() > 0 for row in self.counts.rows), "the writers wrote too little to show anything"
 
