@@ -54,7 +54,7 @@ std::string lack_of(const state::Cluster& cluster) {
     if (state::is_outside(node)) continue;
     if (node.place().has_outdated()) return node.name() + " does not fit its group's placement";
     if (node.has_growth()) return node.name() + " is between two sizes";
-    if (node.has_restart() || node.task().kill_intended()) return node.name() + " is being restarted";
+    if (node.has_restart()) return node.name() + " is being restarted";
     if (!state::runs_as_wanted(cluster, node)) return node.name() + " runs otherwise than it should";
     if (!model::equal(node.resources(), group->resources())) return node.name() + " has another size than it should";
   }

@@ -128,8 +128,8 @@ void Ledger::remember_kill(const event::Event& event) {
   const bool stops_all = cluster->phase() == state::CLUSTER_PHASE_SUSPENDED || cluster->has_full_restart();
   if (stops_all) suspensions_.insert(task_id);
   if (node->has_kept_volume() && node->kept_volume() != node->place().volume_id()) swaps_.insert(task_id);
-  const bool has_not_joined = !node->task().joined() && cluster->phase() == state::CLUSTER_PHASE_RUNNING;
-  if (node->has_growth() || node->has_restart() || stops_all || has_not_joined) restarts_.insert(task_id);
+  const bool ends_cold_start = event.task_kill_intended().why().starts_with("It waits for a data node");
+  if (node->has_growth() || node->has_restart() || stops_all || ends_cold_start) restarts_.insert(task_id);
   if (!node->has_restart()) return;
   rollouts_.insert(task_id);
   for (const state::Node& other : cluster->nodes()) {

@@ -573,7 +573,7 @@ void Simulation::check_proxies() {
     std::set<std::string> data;
     for (const state::Node& node : serving->nodes()) {
       const model::NodeGroup* group = state::find_group(serving->spec(), node.group());
-      if (state::is_companion(*group)) continue;
+      if (state::is_companion(*group) || node.task().kill_intended()) continue;
       const std::string server = fmt::format("{} {}:{}", reconcile::server_name(*cluster, node.name()),
                                              model::address_of(node.place()), node.place().http_port());
       if (state::holds_data(*group)) {
