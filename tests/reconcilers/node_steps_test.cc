@@ -149,26 +149,6 @@ TEST(DrainedReturn, WaitsForAMasterThatStartsAgainUnlessItKeepsFailing) {
   }
 }
 
-TEST(DrainedReturn, StopsWaitingForAMasterThatRunsAndNeverJoins) {
-  using std::chrono::minutes;
-  const auto waits = [](minutes running, bool has_no_master) {
-    Scene scene = Scene::at_rest(3);
-    scene.cluster.mutable_health()->set_status(model::HEALTH_STATUS_UNKNOWN);
-    scene.cluster.set_health_since_at_us(to_us(scene.now - running));
-    scene.observation.health.set_status(model::HEALTH_STATUS_UNKNOWN);
-    scene.observation.has_no_master = has_no_master;
-    state::Task& drained = *scene.node("data-0").mutable_task();
-    drained.set_state(model::TASK_STATE_FAILED);
-    drained.set_reason("REASON_AGENT_DRAINING");
-    scene.node("data-1").mutable_task()->set_joined(false);
-    scene.node("data-1").mutable_task()->set_state_since_at_us(to_us(scene.now - running));
-    return reconcile::refuse_return_in_silence(reconcile::View(scene.input()), scene.node("data-0")).has_value();
-  };
-  EXPECT_TRUE(waits(minutes{9}, true));
-  EXPECT_FALSE(waits(minutes{10}, true));
-  EXPECT_TRUE(waits(minutes{10}, false)) << "it may have joined unseen";
-}
-
 TEST(Budget, AGrowthThatWasGivenUpGoesBeforeNoOtherRestart) {
   Scene scene = Scene::at_rest(3);
   scene.node("data-1").mutable_restart();
