@@ -205,6 +205,24 @@ TEST(Leaving, ANodeThatWasAMemberBetweenTwoLooksHandsOverAlsoWhenItsFailuresAreC
   EXPECT_THAT(world.violations, IsEmpty());
 }
 
+TEST(Leaving, AnUnseenNodeGetsAnotherStartIfItsAgentsDrainEndedTheSecond) {
+  Scene scene = Scene::at_rest(3);
+  scene.observation.health.set_status(model::HEALTH_STATUS_RED);
+  state::Node& node = scene.node("data-2");
+  node.set_ever_joined(false);
+  node.set_failures(2);
+  node.mutable_task()->set_joined(false);
+  const auto may_have_joined = [&] {
+    const reconcile::Input input = scene.input();
+    return reconcile::may_have_joined_unseen(reconcile::View(input), node);
+  };
+  EXPECT_TRUE(may_have_joined()) << "it runs";
+  node.mutable_task()->set_state(model::TASK_STATE_KILLED);
+  EXPECT_FALSE(may_have_joined());
+  node.mutable_task()->set_reason("REASON_AGENT_DRAINING");
+  EXPECT_TRUE(may_have_joined());
+}
+
 TEST(Leaving, TheOnlyNodeIsReplacedThoughItsReplicasNeverHadRoom) {
   World world(4);
   world.create({World::group("data", 1)});

@@ -12,10 +12,12 @@ namespace {
 using state::Node;
 
 /// A task of it has ended by itself, and no second one is known to have. A count of no failures does not deny that: a
-/// preemption is not counted, and a change of the specification begins the count anew.
+/// preemption is not counted, and a change of the specification begins the count anew. A task that its agent's drain
+/// ended has not had its chance to join, and one that runs is having it.
 bool has_ended_once(const Node& node) {
-  if (node.failures() != 0) return node.failures() == 1;
-  return is_stopped(node) ? node.attempt() > 0 && !node.task().kill_intended() : node.attempt() > 1;
+  if (!is_stopped(node)) return node.failures() != 0 || node.attempt() > 1;
+  if (node.failures() != 0) return node.failures() == 1 || state::was_ended_by_drain(node);
+  return node.attempt() > 0 && !node.task().kill_intended();
 }
 
 /// Since when the masters that stay could have elected one, as after a resume. One that keeps failing is no news.
