@@ -260,6 +260,22 @@ TEST(Shielding, WithoutProxiesThereIsNothingToWaitFor) {
   EXPECT_TRUE(is_drained_by_proxies(View(input), scene.node("data-0")));
 }
 
+TEST(Shielding, OfAFollowerLastsUntilItsProxiesLeadToTheSource) {
+  for (const auto stage : {model::COPY_STAGE_COPYING, model::COPY_STAGE_FOLLOWING}) {
+    Beside beside;
+    state::FleetState fleet;
+    fleet.clusters["source"].set_name("source");
+    beside.scene.cluster.mutable_following()->set_source("source");
+    beside.scene.cluster.mutable_following()->set_stage(stage);
+    beside.scene.cluster.mutable_following()->set_seq(1);
+    Input input = beside.input();
+    input.fleet = &fleet;
+    EXPECT_FALSE(is_drained_by_proxies(View(input), beside.scene.node("data-0")));
+    beside.scene.cluster.clear_servers();
+    EXPECT_TRUE(is_drained_by_proxies(View(input), beside.scene.node("data-0")));
+  }
+}
+
 TEST(Shielding, LastsUntilEachProxyHasSaidThatNothingIsUnderWay) {
   Beside beside;
   EXPECT_FALSE(beside.is_drained("data-0"));
