@@ -8,6 +8,7 @@
 #include "core/commands/validate.h"
 #include "core/commands/validate_group.h"
 #include "core/events/event.pb.h"
+#include "core/model/companion_kind.h"
 #include "core/state/companions.h"
 
 namespace esaas::command {
@@ -101,6 +102,10 @@ Result<Events> begin(const state::Cluster& cluster, const std::string& id, const
                   "node_groups_max");
   }
   const model::NodeGroup after = companion_group(before, request);
+  // The request was checked against the operations before it, and one of those may have been cancelled since.
+  const std::string sibling(state::parameter_of(after.companion(), model::kSiblingParameter));
+  if (const model::NodeGroup* group = state::find_group(cluster.spec(), sibling); group && group->has_companion())
+    ESAAS_CHECK(installed_companion(cluster, sibling));
   Events events{started(id)};
   if (before == nullptr || before->count() == 0) {
     ESAAS_CHECK(check_room_for_group(cluster));

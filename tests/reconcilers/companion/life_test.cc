@@ -5,6 +5,7 @@
 #include <boost/json/parse.hpp>
 
 #include "core/base/proto_json.h"
+#include "core/commands/companions.h"
 #include "core/commands/corrections.h"
 #include "core/model/address.h"
 #include "core/state/companions.h"
@@ -140,6 +141,16 @@ TEST_F(Jobs, HaveOneInstanceAndComeBeforeTheirWorkers) {
   remove.mutable_remove_companion()->set_name("indexer");
   EXPECT_EQ(refusing_rule(remove), "known_sibling");
   EXPECT_EQ(refusing_rule(indexer("")), "known_sibling");
+}
+
+TEST_F(Jobs, ThatAreTakenBackGetNoWorkersFromTheQueue) {
+  run(companion(R"("kind":"job")"));
+  state::Cluster cluster = world_.cluster();
+  EXPECT_TRUE(command::begin(cluster, "op-1", workers("indexer").set_companion()));
+  std::ranges::find(*cluster.mutable_spec()->mutable_node_groups(), "indexer", &model::NodeGroup::name)->set_count(0);
+  const auto begun = command::begin(cluster, "op-1", workers("indexer").set_companion());
+  ASSERT_FALSE(begun);
+  EXPECT_THAT(begun.error().detail, testing::HasSubstr("has no companion indexer"));
 }
 
 TEST_F(Jobs, AreFollowedByTheirWorkersAlsoToTheSamePorts) {
