@@ -12,6 +12,7 @@
 #include "core/commands/validate.h"
 #include "core/events/event.pb.h"
 #include "core/gate/warrants.h"
+#include "core/model/capabilities.h"
 #include "core/model/ids.h"
 #include "core/model/remote_cluster.h"
 #include "core/state/contents.h"
@@ -118,10 +119,16 @@ Result<void> check_keeping(const state::Cluster& cluster, const model::Request& 
 const state::Node* node_that_swaps(const state::Cluster& cluster, const model::Kept& kept) {
   // Its new volume is empty, and a further master could not be added without an elected one.
   if (const state::Node* master = state::master_that_lost(cluster, kept)) return master;
+  const auto other = model::parse_id(kept.name());
+  // From 7 on, a further node on a volume of the only master would elect itself, beside that master.
+  const state::Node* owner = other ? state::find_node(cluster, other->node) : nullptr;
+  const bool ignores_newcomers =
+      owner != nullptr && owner->ever_joined() && can::kKeepVotes.contains(cluster.spec().version());
   const state::Node* only = nullptr;
   for (const state::Node& node : cluster.nodes()) {
     const model::NodeGroup* group = state::find_group(cluster.spec(), node.group());
     if (group == nullptr || !state::is_master_eligible(*group) || node.removing()) continue;
+    if (ignores_newcomers && node.attempt() == 0 && !node.ever_joined() && !node.has_kept_volume()) continue;
     if (only != nullptr) return nullptr;
     only = &node;
   }
@@ -129,7 +136,6 @@ const state::Node* node_that_swaps(const state::Cluster& cluster, const model::K
   if (only == nullptr || group == nullptr || only->group() != group->name()) return nullptr;
   // Another node that came while this one had its present volume was its peer, and may lack the votes to start alone.
   const auto own = model::parse_id(only->place().volume_id());
-  const auto other = model::parse_id(kept.name());
   const bool was_peer = own && other && own->node != other->node && own->seq < other->seq && only->name() == own->node;
   return was_peer ? nullptr : only;
 }

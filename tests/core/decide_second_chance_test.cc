@@ -178,6 +178,27 @@ TEST(NodeThatSwaps, TheOnlyMasterKeepsItsVolumeBesideThatOfAFormerPeer) {
   EXPECT_TRUE(swaps_for("search.data-0.volume-90")) << "it has left that one for its first";
 }
 
+TEST(NodeThatSwaps, FromVersion7AMasterThatHasNeverRunDoesNotCount) {
+  state::Cluster cluster;
+  model::NodeGroup& group = *cluster.mutable_spec()->add_node_groups();
+  group.set_name("data");
+  group.add_roles(model::NODE_ROLE_MASTER);
+  for (const char* name : {"data-0", "data-1"}) {
+    state::Node& node = *cluster.add_nodes();
+    node.set_name(name);
+    node.set_group("data");
+  }
+  cluster.mutable_nodes(0)->set_ever_joined(true);
+  model::Kept kept;
+  kept.set_name("search.data-0.volume-9");
+  cluster.mutable_spec()->set_version("6.8.23");
+  EXPECT_EQ(command::node_that_swaps(cluster, kept), nullptr);
+  cluster.mutable_spec()->set_version("7.17.28");
+  EXPECT_EQ(command::node_that_swaps(cluster, kept), &cluster.nodes(0));
+  cluster.mutable_nodes(1)->set_attempt(1);
+  EXPECT_EQ(command::node_that_swaps(cluster, kept), nullptr);
+}
+
 TEST(NodeThatSwaps, AMasterReturnsToItsLostVolumeIfTheClusterHasNotAnsweredSince) {
   state::Cluster cluster;
   model::NodeGroup& group = *cluster.mutable_spec()->add_node_groups();
