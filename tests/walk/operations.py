@@ -359,7 +359,9 @@ def give_up_node(world, service, dice):
     """By mistake, for its machine comes back. The volume is then kept, and a restore has to bring every document back."""
     cluster, node = pick(dice, ((cluster, node) for cluster in world.members(service) for node in data_nodes(cluster)
                                 if node.get("task", {}).get("state") == "unreachable"))
-    need(len(data_nodes(cluster)) >= NODES_MAX and cluster["name"] not in world.given_up)
+    # Nodes that were only just added do not count: without its only member a cluster starts empty, and is green.
+    members = [each for each in data_nodes(cluster) if each["ever_joined"]]
+    need(len(members) >= NODES_MAX and cluster["name"] not in world.given_up)
     need(node["name"] not in Killing(world.esaas, cluster["name"]).pids())
     world.given_up.add(cluster["name"])
     world.request("cluster", "node-lost", cluster["name"], node["name"], "--confirm")
