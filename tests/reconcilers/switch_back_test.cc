@@ -1,4 +1,4 @@
-// A switch that is reversed while it still waits for the proxies.
+// A switch or a copy that another operation interrupts.
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -32,6 +32,23 @@ TEST(SwitchBack, EndsTheEarlierSwitchInsteadOfRepeatingIt) {
     }
     EXPECT_THAT(outcome, testing::HasSubstr("other has taken over again"));
   }
+}
+
+TEST(CopyOfASuspendedFollower, SaysThatItWaitsForTheResume) {
+  SideScene side;
+  model::Request request;
+  request.mutable_copy()->set_standby(true);
+  side.start(request);
+  side.scene.cluster.set_phase(state::CLUSTER_PHASE_SUSPENDED);
+  side.scene.cluster.mutable_following()->set_source("other");
+  side.scene.cluster.mutable_following()->set_stage(model::COPY_STAGE_FOLLOWING);
+  side.scene.cluster.mutable_following()->set_seq(1);
+  state::FleetState fleet;
+  fleet.clusters["other"].set_name("other");
+  reconcile::Input input = side.input();
+  input.fleet = &fleet;
+  EXPECT_THAT(reconcile::reconcile(input).holds,
+              testing::Contains(testing::Field(&reconcile::Hold::rule, rule::kSideOperationWaitsForResume)));
 }
 
 }  // namespace

@@ -195,6 +195,8 @@ class Follower {
 
   /// Orders the stage's work once more, after a pause.
   void order() {
+    if (operation_ && view_.cluster().phase() == state::CLUSTER_PHASE_SUSPENDED)
+      hold(rule::kSideOperationWaitsForResume, "The cluster is suspended; this continues when it is resumed.");
     const bool has_failed = report_ != nullptr && !report_->result;
     if (has_failed) hold(kCopyIsStalled, report_->result.error().detail + way_without_source() + long_attempt());
     if (report_ != nullptr && !has_failed && !report_->result->troubles.empty()) {
