@@ -54,10 +54,20 @@ struct PassRun : PassContext {
     return {};
   }
 
+  /// A close blocks writes for a moment. A pass may have copied that block, and no later one reads the closed index.
+  Result<void> lift_block_of_close(const std::string& name) const {
+    const auto copy = known.target.indices.find(copy_name(name, false));
+    if (!known.source.closed_unblocked.contains(name) || copy == known.target.indices.end()) return {};
+    if (leftovers().is_kept(copy->second)) return {};
+    const Blocks blocks = Blocks::of(copy->second);
+    return change_blocks(to, copy->first, blocks, {.write = false, .read_only = blocks.read_only});
+  }
+
   /// Its copy counts as complete if it was made shortly before the index was closed.
   Result<void> note_closed(const std::string& name) {
     const std::string copy = copy_name(name, false);
     if (known.source.sealed.contains(name)) return note(refuse_index(name, "it has index.blocks.metadata; lift that"));
+    ESAAS_CHECK(note(lift_block_of_close(name), false));
     ESAAS_TRY(Checkpoint checkpoint, read_checkpoint(receipts(), copy));
     if (const auto copied = known.copied_at.find(name); copied != known.copied_at.end()) {
       checkpoint.is_final = terms.began_at.value_or(Time{}) <= copied->second + kClosedWithin;

@@ -11,6 +11,7 @@ namespace {
 
 constexpr char kNotRecoveredBlock[] = "1";
 constexpr char kClosedBlock[] = "4";
+constexpr char kWriteBlock[] = "8";
 constexpr char kMetadataBlock[] = "9";
 constexpr std::size_t kDefinitionsInOnePart = 100;
 constexpr std::size_t kPartBytes = 16 << 20;
@@ -172,6 +173,7 @@ Result<void> update_inventory(const Side& side, Inventory& inventory) {
   for (const auto& entry : object_at(state, {"blocks", "indices"})) {
     const bool is_closed = object_at(entry.value()).contains(kClosedBlock);
     const bool is_sealed = !is_closed && object_at(entry.value()).contains(kMetadataBlock);
+    if (is_closed && !object_at(entry.value()).contains(kWriteBlock)) fresh.closed_unblocked.emplace(entry.key());
     if (is_sealed) fresh.sealed.emplace(entry.key());
     if ((is_closed || is_sealed) && !is_system_name(entry.key())) fresh.closed.emplace(entry.key());
   }

@@ -44,9 +44,10 @@ struct Inventory {
   std::string state;  ///< the id of the cluster state
   std::map<std::string, Index> indices;
   Streams streams;
-  std::set<std::string> closed;     ///< and those of `sealed`, for neither can be read; no system indices
-  std::set<std::string> sealed;     ///< with index.blocks.metadata, which fails every request that names them
-  std::size_t bytes_per_index = 0;  ///< of their definitions
+  std::set<std::string> closed;            ///< and those of `sealed`, for neither can be read; no system indices
+  std::set<std::string> sealed;            ///< with index.blocks.metadata, which fails every request that names them
+  std::set<std::string> closed_unblocked;  ///< closed, and without index.blocks.write
+  std::size_t bytes_per_index = 0;         ///< of their definitions
 
   /// "/INDICES" for all that can be read; empty if that is all.
   [[nodiscard]] std::string readable() const;

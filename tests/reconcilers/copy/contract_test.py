@@ -550,10 +550,26 @@ def read_only_before_a_refresh(link: Link) -> None:
         node.ask("PUT", f"/{index}/_settings", {"index.blocks.read_only": False})
 
 
+def block_of_a_close(link: Link) -> None:
+    a, b = link.source, link.target
+    for name in ("lifted", "stays"):
+        create(a, name, {})
+        put(a, "1", {"n": 1}, name)
+    a.ask("PUT", "/lifted,stays/_settings", {"index.blocks.write": True})
+    link.call("pass", goes_on=True)
+    a.ask("POST", "/lifted,stays/_close")
+    a.ask("PUT", "/lifted/_settings", {"index.blocks.write": False})
+    link.call("pass", goes_on=True)
+    for name, blocked in (("lifted", "false"), ("stays", "true")):
+        same(b.ask("GET", f"/{name}/_settings")[name]["settings"]["index"]["blocks"]["write"], blocked)
+    a.ask("DELETE", "/lifted,stays")
+    settle(link)
+
+
 def story(driver: str, a: Node, b: Node) -> None:
     link = Link(driver, a, b)
     for step in (first_copy, changes, direct_writes, many_replicas, faults, moved_shard, refusals, sealed_index,
-                 closed_indices, restored_mapping, name_of_a_data_stream, switch):
+                 closed_indices, block_of_a_close, restored_mapping, name_of_a_data_stream, switch):
         step(link)
     back = Link(driver, b, a)
     way_back(back)

@@ -70,6 +70,7 @@ Object blocks_of(const ElectedCluster& cluster, const StoredCluster& stored) {
   Object closed;
   for (const auto& [name, index] : stored.indices) {
     if (index.is_closed) closed[name] = Object{{"4", Object()}};
+    if (index.is_closed && index.blocks_writes()) closed[name].as_object()["8"] = Object();
   }
   return Object{{"global", cluster.state_recovered() ? Object() : Object{{"1", Object()}}}, {"indices", closed}};
 }
