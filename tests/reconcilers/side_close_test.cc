@@ -153,6 +153,17 @@ TEST(CloseOnOldEngines, DoesNotRelyOnABlockThatIsAboutToBeLifted) {
   EXPECT_THAT(side.lines(), ElementsAre(is_block_of("left", "false")));
 }
 
+TEST(CloseOnNewEngines, OpensWhatAnUnfinishedAttemptMayHaveBlockedWhenTheNextIsRefused) {
+  CloseScene side("7.17.28");
+  side.index("logs-old", 1).open = false;
+  side.close("logs*");
+  side.wait(seconds{6});
+  side.go_on(false, "a snapshot is running");
+  EXPECT_THAT(side.lines(), ElementsAre(StartsWith("POST /logs,logs-old/_close"), StartsWith("POST /logs/_open")));
+  side.go_on();
+  EXPECT_EQ(side.outcome(), "failed: a snapshot is running");
+}
+
 TEST(CloseOnNewEngines, IsOneRequest) {
   CloseScene side("6.8.23");
   side.close();

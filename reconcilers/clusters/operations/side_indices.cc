@@ -138,6 +138,30 @@ bool fit_the_log(const std::vector<event::SettingChange>& changes) {
 
 std::unexpected<Error> failure(std::string why) { return fail(ErrorCode::kConflict, std::move(why)); }
 
+/// From 6.7 on a close begins with a write block, which an unfinished attempt leaves until the index is opened. The
+/// failure of the operation; empty: not yet.
+Result<std::string> fail_without_block(SideOperation& operation, const state::ElasticsearchRequest& close) {
+  constexpr char kReopen[] = "reopen_after_close";
+  std::string open;
+  if (operation.find(kReopen, close.subject()) == nullptr) {
+    if (operation.seen() == nullptr) return "";
+    const Behind behind = indices_behind(operation.view(), operation.request().close_indices().indices());
+    for (const auto range : std::views::split(close.subject(), ',')) {
+      const std::string name(range.begin(), range.end());
+      const Indices reached = reached_by(operation.view(), name, behind);
+      if (!reached.empty() && std::ranges::all_of(reached, &IndexInfo::open)) open += (open.empty() ? "" : ",") + name;
+    }
+    if (open.empty()) return failure(close.why());
+  }
+  const RequestAnswered answer = operation.ask({.purpose = kReopen,
+                                                .subject = close.subject(),
+                                                .method = "POST",
+                                                .path = es::with_timeouts("/" + path_escaped(open) + "/_open")});
+  if (answer.progress == RequestProgress::kWaits) return "";
+  if (answer.progress != RequestProgress::kRefused) return failure(close.why());
+  return failure(close.why() + "\nThe indices may refuse writes until you open them.");
+}
+
 /// One request for as many names as fit into a path, one after the other. The sentence of the end; empty: not yet.
 Result<std::string> ask_in_parts(SideOperation& operation, const command::IndexRequest& asked) {
   const View& view = operation.view();
@@ -146,8 +170,11 @@ Result<std::string> ask_in_parts(SideOperation& operation, const command::IndexR
   for (const state::ElasticsearchRequest& request : view.cluster().requests()) {
     if (request.operation() != operation.record().id() || request.purpose() != purpose || request.accepted()) continue;
     const RequestAnswered answer = operation.ask({.purpose = purpose, .subject = request.subject()});
-    if (answer.progress == RequestProgress::kRefused) return failure(std::string(answer.why));
-    return "";
+    if (answer.progress != RequestProgress::kRefused) return "";
+    if (operation.request().has_close_indices() && may_have_been_sent_twice(view, request) &&
+        can::kCloseAfterWrites.contains(state::oldest_version(view.cluster())))
+      return fail_without_block(operation, request);
+    return failure(std::string(answer.why));
   }
   // Patterns are resolved from an answer that is newer than the operation.
   if (operation.seen() == nullptr && std::ranges::any_of(*asked.indices, has_wildcard)) return "";
