@@ -52,8 +52,10 @@ std::string detail_of(const SideOperation& operation, const Selection& selection
   if (!selection.left_alone.empty()) detail += " Left alone: " + listed(selection.left_alone) + ".";
   const std::uint32_t others = seen.health.data_nodes() == 0 ? 0 : seen.health.data_nodes() - 1;
   if (replicas > others) {
-    detail += fmt::format(" There are {} data nodes, so {} copies of each shard cannot be assigned.",
-                          seen.health.data_nodes(), replicas - others);
+    const std::uint32_t nodes = seen.health.data_nodes();
+    detail += fmt::format(" There {} {} data node{}, so {} cop{} of each shard cannot be assigned.",
+                          nodes == 1 ? "is" : "are", nodes, nodes == 1 ? "" : "s", replicas - others,
+                          replicas - others == 1 ? "y" : "ies");
   }
   return detail;
 }
