@@ -252,7 +252,7 @@ class Settling:
                 self.take("reopen", name, hold["why"], self.reopen_moving_indices, service, cluster)
             if "or start them empty" in hold["why"] and name not in world.given_up and unchanged_seconds > 60:
                 self.take("start empty", name, hold["why"], self.start_empty, service, cluster)
-            if "lower its replicas" in hold["why"]:
+            if "lower its replicas" in hold["why"] or hold["rule"] == "writes_lack_copies":
                 self.keep_one_replica(service, cluster, hold["why"])
             act, after_seconds = EXITS.get(hold["rule"], (None, 0))
             if act and unchanged_seconds >= after_seconds:
