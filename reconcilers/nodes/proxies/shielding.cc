@@ -78,9 +78,11 @@ std::string server_name(const state::Cluster& front, const std::string& node) {
 
 bool is_drained_by_proxies(const View& view, const Node& node) {
   // Just after a switch, or when a copy has begun, proxies that have not moved yet still lead here.
-  const bool is_former = view.source() != nullptr && view.cluster().following().stage() == model::COPY_STAGE_RESCUING;
-  if (is_former ? !has_left_this_cluster(view) : view.source() != nullptr && !has_moved_its_address(view.cluster()))
-    return node.shielded_at_us() != 0 && view.now() >= patience_ends(node);
+  if (view.source() != nullptr) {
+    const bool is_former = view.cluster().following().stage() == model::COPY_STAGE_RESCUING;
+    const bool have_moved = is_former ? has_left_this_cluster(view) : has_moved_its_address(view.cluster());
+    if (!have_moved) return node.shielded_at_us() != 0 && view.now() >= patience_ends(node);
+  }
   return std::ranges::all_of(fronts_of(view), [&](const state::Cluster* front) {
     if (node.shielded_at_us() == 0) return false;
     if (view.now() >= patience_ends(node)) return true;

@@ -11,10 +11,9 @@ namespace {
 
 using state::Node;
 
-/// A task of it has ended by itself, and no second one is known to have. A count of no failures does not deny that: a
-/// preemption is not counted, and a change of the specification begins the count anew. A task that its agent's drain
-/// ended has not had its chance to join, and one that runs is having it.
-bool has_ended_once(const Node& node) {
+/// A node whose task ended by itself gets one more start, and a further one if its agent's drain ended the task. The
+/// count of failures may be 0 all the same: it omits preemptions, and begins anew with a change of the specification.
+bool has_another_try(const Node& node) {
   if (!is_stopped(node)) return node.failures() != 0 || node.attempt() > 1;
   if (node.failures() != 0) return node.failures() == 1 || state::was_ended_by_drain(node);
   return node.attempt() > 0 && !node.task().kill_intended();
@@ -40,7 +39,7 @@ std::optional<Refusal> refuse_unseen(const View& view) {
 }
 
 bool may_have_joined_unseen(const View& view, const Node& node) {
-  if (node.ever_joined() || !has_ended_once(node) || !view.holds_data(node)) return false;
+  if (node.ever_joined() || !has_another_try(node) || !view.holds_data(node)) return false;
   if (view.fresh() == nullptr) return refuse_unseen(view).has_value();
   return !shows_every_shard(view) || (is_stopped(node) && !view.answers_without(node));
 }
