@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/events/event.pb.h"
+#include "core/model/capabilities.h"
 #include "core/model/health.h"
 #include "core/model/ids.h"
 #include "core/state/evolve_node.h"
@@ -69,6 +70,15 @@ bool is_of_a_deleted_cluster(const Cluster* cluster, std::string_view volume_id)
 
 bool has_formed(const Cluster& cluster) {
   return cluster.bootstrapped() || std::ranges::any_of(cluster.nodes(), &Node::ever_joined);
+}
+
+bool may_be_another_cluster(const Cluster& cluster, const Node& node) {
+  if (!node.has_kept_volume() || !can::kKeepVotes.contains(cluster.spec().version())) return false;
+  return std::ranges::any_of(cluster.nodes(), [&](const Node& other) {
+    const model::NodeGroup* group = find_group(cluster.spec(), other.group());
+    return group != nullptr && is_master_eligible(*group) && other.ever_joined() && has_place(other) &&
+           !other.has_kept_volume() && !other.removing() && !other.declared_lost();
+  });
 }
 
 void end_keeping(Cluster& cluster, Node& node) {

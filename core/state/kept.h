@@ -33,6 +33,9 @@ bool may_hold_data(const Cluster& cluster, std::string_view volume_id);
 bool is_of_a_deleted_cluster(const Cluster* cluster, std::string_view volume_id);
 /// Some node has been a member.
 bool has_formed(const Cluster& cluster);
+/// From 7 on, a volume that once had the only vote elects itself, beside the present masters. A node on a restored
+/// volume therefore cannot speak for the cluster until a member has listed it.
+bool may_be_another_cluster(const Cluster& cluster, const Node& node);
 
 /// The node runs on its kept volume, or has it as an ordinary place again.
 void end_keeping(Cluster& cluster, Node& node);

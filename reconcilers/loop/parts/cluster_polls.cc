@@ -21,6 +21,7 @@
 #include "core/model/remote_cluster.h"
 #include "core/state/contents.h"
 #include "core/state/following.h"
+#include "core/state/kept.h"
 #include "core/state/launch_inputs.h"
 #include "core/state/outside.h"
 #include "core/state/security.h"
@@ -113,7 +114,7 @@ ClusterAddress address_of(const state::Cluster& cluster) {
   for (const bool joined : {true, false}) {  // members are likeliest to answer
     for (const state::Node& node : cluster.nodes()) {
       if (node.task().state() != model::TASK_STATE_RUNNING || node.task().joined() != joined) continue;
-      if (is_companion(cluster, node)) continue;
+      if (is_companion(cluster, node) || state::may_be_another_cluster(cluster, node)) continue;
       if (address.nodes.empty() && state::runs_secured(cluster, node)) address.keys = state::keys_of(cluster);
       address.nodes.emplace_back(model::address_of(node.place()), node.place().http_port());
       if (needs_master) address.names.push_back(node.name());

@@ -397,6 +397,22 @@ TEST_F(RequestsTest, AreWrittenForTheOldestVersionThatRuns) {
   EXPECT_EQ(address_of(cluster).version, "7.17.28");
 }
 
+TEST_F(RequestsTest, DoNotGoToARestoredVolumeThatMayHaveElectedItself) {
+  state::Cluster cluster = search();
+  cluster.mutable_spec()->set_version("7.17.28");
+  state::Node& restored = *cluster.add_nodes() = cluster.nodes(0);
+  restored.mutable_task()->set_joined(false);
+  restored.set_kept_volume("search.data-0.volume-9");
+  state::Node& master = *cluster.mutable_nodes(0);
+  master.mutable_task()->set_state(model::TASK_STATE_FAILED);
+  EXPECT_TRUE(address_of(cluster).nodes.empty()) << "its answer would pass for the cluster's";
+  master.set_kept_volume(master.place().volume_id());
+  EXPECT_EQ(address_of(cluster).nodes.size(), 1U) << "after an undelete, all start on kept volumes";
+  master.clear_kept_volume();
+  master.set_declared_lost(true);
+  EXPECT_EQ(address_of(cluster).nodes.size(), 1U) << "no other master is left";
+}
+
 TEST(Repeats, EachEffectHasAKeyOfItsOwn) {
   event::Event request;
   request.set_seq(17);
