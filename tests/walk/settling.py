@@ -248,6 +248,9 @@ class Settling:
             red = re.search(r"shards of (\S+) are started on the target; if one is lost for good", hold["why"])
             if red and name in world.given_up and unchanged_seconds > 30:
                 self.take("copy anew", name, f"lost a shard of its copy of {red[1]}", self.delete_copy, service, cluster, red[1])
+            returned = re.search(r"shards of (\S+) are started on the former source", hold["why"])
+            if returned and returned[1] in service.unwanted and unchanged_seconds > 30:
+                self.take("delete again", name, f"has {returned[1]} back, without its shard", self.delete_copy, service, cluster, returned[1])
             if "close and open its index" in hold["why"] and unchanged_seconds > 30:
                 self.take("reopen", name, hold["why"], self.reopen_moving_indices, service, cluster)
             if "or start them empty" in hold["why"] and name not in world.given_up and unchanged_seconds > 60:
@@ -294,7 +297,7 @@ class Settling:
             start_shards_without_files(self.world.node_address(service, cluster))
 
     def delete_copy(self, service, follower, index):
-        """The source has the index, and the checker reads it there."""
+        """The source has the index, and the checker reads it there; or its owner has deleted it."""
         need(all(node.get("task", {}).get("joined") for node in follower["nodes"]))
         with contextlib.suppress(OSError):
             ask(self.world.node_address(service, follower), f"/{index}", method="DELETE")
