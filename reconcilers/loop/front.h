@@ -190,44 +190,40 @@ class Front {
   virtual void observe(std::string cluster, reconcile::Questions questions,
                        std::function<void(Result<reconcile::Observation>)> answer) = 0;
 
+  // NOLINTBEGIN(performance-unnecessary-value-param): the overrides keep their arguments
   /// Reads the log of a task from its sandbox, running or not. Nothing of it is kept. kNotFound: the sandbox is
   /// gone; kUnavailable, kDeadlineExceeded: the master or the agent does not answer;
   /// kResourceExhausted: too many ask. A front without agents has none.
-  // NOLINTNEXTLINE(performance-unnecessary-value-param): who overrides it keeps them
   virtual void read_log(TaskOnAgent /*task*/, std::function<void(Result<TaskLog>)> answer) {
     answer(fail(ErrorCode::kUnavailable, "There is no agent to read logs from."));
   }
 
   /// Sends it to a data node; in a secured cluster as a user who can only read. Any status is an answer. Errors as of
   /// `observe`; kUnavailable by kSearchUserPending until a DocumentsRead has led to that user.
-  // NOLINTNEXTLINE(performance-unnecessary-value-param): who overrides it keeps them
   virtual void read_documents(std::string /*cluster*/, EngineRead /*read*/,
                               std::function<void(Result<es::RequestAnswer>)> answer) {
     answer(fail(ErrorCode::kUnavailable, "this controller cannot reach the cluster"));
   }
 
   /// What the proxies that lead to the cluster have sampled. kConflict: there are none.
-  // NOLINTNEXTLINE(performance-unnecessary-value-param): who overrides it keeps them
   virtual void read_searches(std::string /*cluster*/, std::function<void(Result<haproxy::Searches>)> answer) {
     answer(fail(ErrorCode::kUnavailable, "this controller cannot reach the cluster"));
   }
 
   /// Reads the cluster at a URL that the configuration lets the tenant take over, and changes nothing.
-  // NOLINTNEXTLINE(performance-unnecessary-value-param): who overrides it keeps them
   virtual void propose_adoption(std::string /*url*/, std::string /*tenant*/,
                                 std::function<void(Result<reconcile::AdoptionProposal>)> answer) {
     answer(fail(ErrorCode::kUnavailable, "this controller cannot reach the cluster"));
   }
 
   /// Platform::vet.
-  // NOLINTNEXTLINE(performance-unnecessary-value-param): who overrides it keeps them
   virtual void vet(std::shared_ptr<const state::Cluster>, std::function<void(std::vector<std::string>)> answer) {
     answer({});
   }
 
   /// Calls `done` when the status has a survey of each platform that is as new as can be had.
-  // NOLINTNEXTLINE(performance-unnecessary-value-param): who overrides it keeps it
   virtual void refresh_survey(std::function<void()> done) { done(); }
+  // NOLINTEND(performance-unnecessary-value-param)
 
   /// Signs the log up to now; answers the seq of the digest that is over all that was durable, which is the newest one
   /// when nothing was logged since. Errors: kUnavailable (below the reserve of free space), kResourceExhausted, and

@@ -34,7 +34,8 @@ json::object stage_json(const reconcile::IndexStage& stage) {
   if (!stage.tier.empty()) object["tier"] = stage.tier;
   if (stage.finished_at) object["finished_at"] = to_rfc3339(*stage.finished_at);
   if (stage.deletes_at) object["deletes_at"] = to_rfc3339(*stage.deletes_at);
-  if (stage.finished_at && !state::deletes(*stage.rule)) object["why"] = "its rule deletes nothing";
+  if (stage.finished_at && stage.rule != nullptr && !state::deletes(*stage.rule))
+    object["why"] = "its rule deletes nothing";
   if (!stage.left_alone.empty()) object["why"] = stage.left_alone;
   if (!stage.deleted_because.empty()) object["why"] = stage.deleted_because;
   return object;

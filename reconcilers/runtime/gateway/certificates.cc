@@ -85,7 +85,7 @@ std::optional<std::string> Certificates::issued_for(const std::string& name, Tim
   if (!authority_) return std::nullopt;
   const auto pair = tls::issue({authority_->chain, authority_->key}, {"gateway", tls::Use::kServer, {name}, lifetime_});
   if (!pair) return std::nullopt;
-  const std::string pem = pair->certificate + authority_->chain + pair->key;
+  std::string pem = pair->certificate + authority_->chain + pair->key;
   issued_.insert_or_assign(name, Issued{pem, now});
   return pem;
 }

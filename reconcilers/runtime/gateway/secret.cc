@@ -13,7 +13,7 @@ Result<store::ClusterSecret> ensure_secret(store::SecretStore& secrets) {
   auto found = find_secret(secrets);
   if (found || found.error().code != ErrorCode::kNotFound) return found;
   ESAAS_TRY(const auto authority, tls::make_authority("ESaaS gateways", std::chrono::days{30 * 365}));
-  const store::ClusterSecret secret{authority.certificate, authority.key, to_hex(to_bytes(blake2b_256(authority.key)))};
+  store::ClusterSecret secret{authority.certificate, authority.key, to_hex(to_bytes(blake2b_256(authority.key)))};
   ESAAS_CHECK(store::put_cluster_secret(secrets, kSecretId, secret));
   return secret;
 }
