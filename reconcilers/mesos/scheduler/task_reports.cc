@@ -6,6 +6,7 @@
 
 #include "core/events/event.pb.h"
 #include "core/model/task_state.h"
+#include "core/state/node_facts.h"
 #include "reconcilers/mesos/protocol/calls.h"
 #include "reconcilers/mesos/scheduler/intents.h"
 #include "reconcilers/mesos/scheduler/outcomes.h"
@@ -20,6 +21,12 @@ namespace {
 bool can_be_killed(model::TaskState state) {
   return state == model::TASK_STATE_STAGING || state == model::TASK_STATE_STARTING ||
          state == model::TASK_STATE_RUNNING;
+}
+
+/// The node has left this task behind with its place, and may not have room for another task yet.
+bool is_abandoned(const state::Node& node, const std::string& task_id) {
+  return node.task().task_id() == task_id && node.task().state() == model::TASK_STATE_GONE_BY_OPERATOR &&
+         (node.declared_lost() || !state::lost_its_agent(node));
 }
 
 /// When whoever tells it says that it was.
@@ -76,9 +83,10 @@ void TaskReports::take(const wire::TaskStatus& status, Time now) {
   const state::Node* node = cluster == nullptr ? nullptr : state::find_node(*cluster, id->node);
   if (is_end_without_time(node, status)) return;
   questions_.task_answered(task_id);
-  if (node != nullptr && node->task().task_id() == task_id) {
+  const bool may_be_alive = model::may_be_alive(to_model(status.state()));
+  if (node != nullptr && node->task().task_id() == task_id && !(may_be_alive && is_abandoned(*node, task_id))) {
     take_of_node(*node, id->cluster, status, now);
-  } else if (model::may_be_alive(to_model(status.state()))) {
+  } else if (may_be_alive) {
     stray_task(status, now);
   } else {
     strays_seen_.erase(task_id);
@@ -110,17 +118,19 @@ void TaskReports::take_of_node(const state::Node& node, const std::string& clust
   if (ended != nullptr) context_.failures.explain(cluster_name, *ended, seq);
 }
 
-/// A live task that is not its node's latest. One that the log knows to be superseded must not run beside its
-/// successor; what becomes of one that the log does not know is told by policy.
+/// A live task that no node counts on. A superseded or abandoned one must not run beside its successor. Policy decides
+/// about one that the log does not know.
 void TaskReports::stray_task(const wire::TaskStatus& status, Time now) {
   const std::string& task_id = status.task_id().value();
   const auto id = model::parse_id(task_id);
   const state::Cluster* cluster = id ? journal_.state().find_cluster(id->cluster) : nullptr;
   const state::Node* node = cluster == nullptr ? nullptr : state::find_node(*cluster, id->node);
   const bool is_superseded = node != nullptr && id->seq < node->task().launch_seq() && journal_.made(task_id);
-  if (!is_superseded) return unknown_task(status, now);
+  if (!is_superseded && (node == nullptr || !is_abandoned(*node, task_id))) return unknown_task(status, now);
   if (!can_be_killed(to_model(status.state()))) return;
-  const event::Event event = reconcile::kill_intent(*node, task_id, "superseded by " + node->task().task_id());
+  const event::Event event = reconcile::kill_intent(
+      *node, task_id,
+      is_superseded ? "superseded by " + node->task().task_id() : "The node was given up on this agent.");
   const event::TaskKillIntended& payload = event.task_kill_intended();
   // Logged once, and sent again whenever it is told of, for a kill may be lost.
   const bool is_first = strays_killed_.insert(task_id).second;

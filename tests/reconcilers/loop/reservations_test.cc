@@ -110,6 +110,35 @@ TEST_F(ReservationsTest, ASupersededTaskIsKilledOnlyWhenAKillCanReachIt) {
   EXPECT_EQ(say(wire::TASK_RUNNING), 1U);
 }
 
+TEST_F(ReservationsTest, ANodeThatWasDeclaredLostDoesNotWaitForItsFormerTaskAgain) {
+  place_search();
+  report(wire::TASK_UNREACHABLE);
+  settle();
+  ASSERT_TRUE(submit(command::DeclareLost{{}, "search", search_node().name(), {}}));
+  settle();
+  ASSERT_EQ(search_node().place_status(), state::PLACE_STATUS_NONE);
+  const std::string former = search_node().task().task_id();
+  report(wire::TASK_UNREACHABLE);  // the answer to a reconciliation, before any agent has room
+  settle();
+  offer("o2");
+  EXPECT_NE(search_node().task().task_id(), former);
+}
+
+TEST_F(ReservationsTest, TheTaskOfANodeThatWasDeclaredLostIsKilledWhenItReturns) {
+  place_search();
+  report(wire::TASK_UNREACHABLE);
+  settle();
+  ASSERT_TRUE(submit(command::DeclareLost{{}, "search", search_node().name(), {}}));
+  settle();
+  report(wire::TASK_RUNNING);
+  settle();
+  ASSERT_EQ(ports_.calls_of(Call::KILL).size(), 1U);
+  EXPECT_EQ(ports_.calls_of(Call::KILL)[0].kill().task_id().value(), search_node().task().task_id());
+  report(wire::TASK_KILLED);
+  settle();
+  EXPECT_EQ(search_node().task().state(), model::TASK_STATE_KILLED);
+}
+
 TEST_F(ReservationsTest, TheLedgerIsOneQuestionForAllWhoAskAndNeedsAMaster) {
   std::vector<Result<reconcile::Ledger>> answers;
   const auto keep = [&answers](Result<reconcile::Ledger> ledger) { answers.push_back(std::move(ledger)); };
