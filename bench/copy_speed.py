@@ -28,8 +28,9 @@ MAPPING = {"properties": {"n": {"type": "long"}, "tag": {"type": "keyword"}, "te
 def bulk(cluster: Side, numbers: range) -> None:
     lines = (f'{{"index":{{"_id":"{n}"}}}}\n{{"n":{n},"tag":"t{n % 5}","text":"{f"word {n} " * 12}"}}\n' for n in numbers)
     connection = http.client.HTTPConnection(cluster.known[0], timeout=120)
-    connection.request("POST", "/shop/_bulk?filter_path=errors", "".join(lines), {"Content-Type": "application/json"})
-    assert connection.getresponse().read() == b'{"errors":false}'
+    connection.request("POST", "/shop/_bulk?filter_path=errors,items.*.error", "".join(lines), {"Content-Type": "application/json"})
+    answer = connection.getresponse().read()
+    assert answer == b'{"errors":false}', answer[:1000]
     connection.close()
 
 
@@ -74,7 +75,8 @@ def measure(esaas: Installation, documents: int, rounds: int, shards: int) -> No
                 target.wait_whole(1, "after the restart")
             idle, began = memory_mib(esaas), time.monotonic()
             way()
-            assert target.count("shop") == documents
+            found = target.count("shop")
+            assert found == documents, f"{name}: {found} of {documents} documents"
             rates[name].append(documents / (time.monotonic() - began))
             print(f"round {number}: {name:8}{rates[name][-1]:8.0f} documents/s, controller {idle} to {memory_mib(esaas)} MiB", flush=True)
             if name == "copy":

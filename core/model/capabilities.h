@@ -22,6 +22,8 @@ inline constexpr Engines kSyncedFlush{before({8})};
 // ---- Memory of a node with all bundled modules (node_memory.h) ----
 inline constexpr Engines kNeedOneGib{since({7}), kAllVersions};
 inline constexpr Engines kNeedTwoGib{since({8}), kAllVersions};
+/// The parent circuit breaker reads the heap's real usage, garbage included.
+inline constexpr Engines kBreakOnRealMemory{since({7}), kAllVersions};
 
 // ---- Masters ----
 /// The role is called cluster_manager.

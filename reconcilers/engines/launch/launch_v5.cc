@@ -123,11 +123,8 @@ std::string LaunchDialectV5::prepare(const LaunchInput& input, const Artifact& a
   const bool small = artifact.profile == Profile::kSmall;
   std::vector<std::string> options{fmt::format("-Xms{}m", heap_mib(input.resources)),
                                    fmt::format("-Xmx{}m", heap_mib(input.resources))};
-  if (small && is_loopback(model::bound_address_of(input.place))) {
-    options.emplace_back("-XX:+UseSerialGC");
-  } else {
-    options.emplace_back("-XX:+UseG1GC");
-  }
+  const bool is_serial = small && is_loopback(model::bound_address_of(input.place));
+  options.emplace_back(is_serial ? "-XX:+UseSerialGC" : "-XX:+UseG1GC");
   if (small) {
     options.insert(options.end(), {"-XX:TieredStopAtLevel=1", "-XX:-UsePerfData"});
   } else {
@@ -143,6 +140,11 @@ std::string LaunchDialectV5::prepare(const LaunchInput& input, const Artifact& a
   std::string text = arrange_volume(input) + R"sh(ulimit -S -n "$(ulimit -H -n)" && mkdir -p conf logs tmp && )sh" +
                      copy_logging(input.version) +
                      fmt::format(": > conf/{}.yml && ", model::engine_product(input.version));
+  // The serial collector lets garbage fill the heap, so the breaker would refuse requests of a healthy node.
+  if (is_serial && can::kBreakOnRealMemory.contains(input.version)) {
+    text += fmt::format("echo 'indices.breaker.total.use_real_memory: false' >> conf/{}.yml && ",
+                        model::engine_product(input.version));
+  }
   text +=
       fmt::format(R"(printf '%s\n' '{}' "-Djava.io.tmpdir=$PWD/tmp" "-Djna.tmpdir=$PWD/tmp" > conf/jvm.options && )",
                   fmt::join(options, "' '"));

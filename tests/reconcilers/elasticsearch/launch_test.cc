@@ -200,6 +200,14 @@ TEST(LaunchText, TakesTheSerialCollectorOnlyWhereTheBootstrapChecksDoNotLook) {
   EXPECT_THAT(command_of(outside, "7.17.28", small), Not(HasSubstr("UseSerialGC")));
 }
 
+TEST(LaunchText, TheBreakerIgnoresTheGarbageOfTheSerialCollector) {
+  Catalogue small = catalogue();
+  for (const char* version : {"6.8.23", "7.17.28"}) small.artifacts[version].profile = Profile::kSmall;
+  EXPECT_THAT(command_of(input(), "7.17.28", small), HasSubstr("use_real_memory: false"));
+  EXPECT_THAT(command_of(input(), "6.8.23", small), Not(HasSubstr("use_real_memory"))) << "it has no such setting";
+  EXPECT_THAT(command_of(input(), "7.17.28"), Not(HasSubstr("use_real_memory")));
+}
+
 class EachVersion : public testing::TestWithParam<const char*> {};
 
 TEST_P(EachVersion, PutsTheGroupsSettingsInPlaceOfOurs) {
