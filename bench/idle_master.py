@@ -1,7 +1,7 @@
-"""idle_master.py ESAAS EARLIER [INDICES...]: the processor time that an idle minute costs a real master of 2.3.3.
+"""idle_master.py ESAAS [INDICES...]: the processor time that an idle minute costs a real master of 2.3.3.
 
-A dedicated master and a data node, with 100 and then 1,000 indices of 1,000 fields. They are watched in turn by nobody, by the
-program EARLIER and by ESAAS, at the default intervals. Goal: under 1 % of a core at both sizes.
+A dedicated master and a data node, with 100 and then 1,000 indices of 1,000 fields. They are measured without a controller, and
+then with one that polls at the default intervals. Goal: under 1 % of a core at both sizes.
 """
 
 import contextlib
@@ -38,8 +38,7 @@ def add_index(address: str, number: int) -> None:
 
 
 def main() -> None:
-    programs = {"earlier": Path(sys.argv[2]).resolve(), "this": Path(sys.argv[1]).resolve()}
-    esaas = Installation(programs["earlier"], "127.0.198.11", agents=2, version=VERSION, embedded_settings="mem_mib = 8192")
+    esaas = Installation(Path(sys.argv[1]).resolve(), "127.0.198.11", agents=2, version=VERSION, embedded_settings="mem_mib = 8192")
     with contextlib.closing(esaas):
         esaas.start()
         esaas.run("tenant", "create", "shop")
@@ -49,17 +48,15 @@ def main() -> None:
         (master,) = esaas.processes("node.name=master-0")
         esaas.stop()
         indices = 0
-        for size in map(int, sys.argv[3:] or ["100", "1000"]):
+        for size in map(int, sys.argv[2:] or ["100", "1000"]):
             for number in range(indices, size):
                 add_index(story.known[0], number)
             indices = size
             print(f"{size} indices, no controller: {percent_of_a_core(master):.2f} % of a core", flush=True)
-            for name, program in programs.items():
-                esaas.binary = program
-                esaas.start()
-                share = percent_of_a_core(master)
-                print(f"{size} indices, {name}: {share:.2f} %, health {esaas.cluster('wide')['health']['status']}", flush=True)
-                esaas.stop()
+            esaas.start()
+            share = percent_of_a_core(master)
+            print(f"{size} indices, ESaaS: {share:.2f} %, health {esaas.cluster('wide')['health']['status']}", flush=True)
+            esaas.stop()
 
 
 if __name__ == "__main__":
