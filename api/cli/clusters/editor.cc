@@ -11,7 +11,7 @@ Result<std::filesystem::path> edit_in_editor(const std::string& name, const std:
   std::error_code error;
   std::string folder = (std::filesystem::temp_directory_path(error) / "esaas-edit-XXXXXX").string();
   if (::mkdtemp(folder.data()) == nullptr) return fail(ErrorCode::kInvalidArgument, "cannot create " + folder);
-  const std::filesystem::path file = std::filesystem::path(folder) / name;
+  std::filesystem::path file = std::filesystem::path(folder) / name;
   const bool is_written = (std::ofstream(file) << text).flush().good();
   // The variables may have options, as in "code --wait".
   const std::string command = R"(eval "${VISUAL:-${EDITOR:-vi}}" )" + es::shell_word(es::shell_word(file.string()));

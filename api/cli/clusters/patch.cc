@@ -47,7 +47,7 @@ PatchCommand::PatchCommand(CLI::App& parent, const Session& session, Action& act
 
 CLI::Option* PatchCommand::number(const char* option, const char* member, const char* help) const {
   return app->add_option_function<std::uint32_t>(
-      option, [to = patch, member](std::uint32_t value) { member_of(to->values, member) = value; }, help);
+      option, [to = patch.get(), member](std::uint32_t value) { member_of(to->values, member) = value; }, help);
 }
 
 CLI::Option* PatchCommand::amount(const char* option, const char* member, const char* help) const {

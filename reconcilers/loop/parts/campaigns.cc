@@ -74,7 +74,8 @@ void Campaigns::advance(const model::Campaign& campaign, Time now) {
       },
       .awaits_health = [&](const state::Cluster& cluster, Time since) { return polls_.awaits(cluster, since, now); }};
   campaigns::Plan plan = campaigns::plan(campaign, ground);
-  const std::string id = campaign.id();  // the events may end it
+  // NOLINTNEXTLINE(performance-unnecessary-copy-initialization): the events may end the campaign
+  const std::string id = campaign.id();
   const command::Caller caller = command::caller_of(campaign);
   const std::int64_t changes = std::ssize(plan.events) + std::ssize(plan.starts);
   const Time rested = now + std::chrono::milliseconds{1} +

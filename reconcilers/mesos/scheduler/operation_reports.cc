@@ -114,7 +114,8 @@ void OperationReports::take_of_orphan(const model::ParsedId& id, const wire::Ope
     event::Event event = operation_event(id.node, status);
     const model::MesosOperationState said = event.mesos_operation_changed().state();
     if (!model::is_last_word(said)) return;
-    const std::string volume_id = release.volume_id();  // the fold erases `release`
+    // NOLINTNEXTLINE(performance-unnecessary-copy-initialization): the fold erases `release`
+    const std::string volume_id = release.volume_id();
     const bool is_released = said == model::MESOS_OPERATION_STATE_FINISHED;
     const bool is_destroyed = is_released && !release.destroy_operation().empty();
     if (is_released) {

@@ -14,7 +14,7 @@ OrphanFate fate_of(const state::FleetState& state, const ReservedPart& part, Orp
   }
   if (policy == OrphanPolicy::kKeep) return {};
   if (!part.has_volume) return {kRelease};
-  if (state::is_of_a_deleted_cluster(cluster, part.place))
+  if (cluster == nullptr || state::is_of_a_deleted_cluster(cluster, part.place))
     return {kRelease, gate::by_request(0, "A person deleted its cluster.")};
   if (!state::may_hold_data(*cluster, part.place)) return {kRelease, gate::without_data("It was a proxy's.")};
   if (policy == OrphanPolicy::kRelease) return {kRelease, gate::by_policy("mesos.orphans is \"release\".")};
