@@ -365,8 +365,8 @@ IndexNames lacking_on_some_node(const View& view) {
 
 /// Names of those that are guarded and need not be any more.
 std::vector<std::string> no_longer_guarded(const View& view, const Draft& draft, const CopiesByIndex& indices,
-                                           bool in_step, bool red_in_vain) {
-  const bool stays = in_step || has_leaving_node(view) || (is_more_to_come(view, draft) && !is_long_ago(view));
+                                           bool stops_nodes, bool red_in_vain) {
+  const bool stays = stops_nodes || has_leaving_node(view) || (is_more_to_come(view, draft) && !is_long_ago(view));
   const bool knows = knows_of_every_node(view);
   const IndexNames lacking = lacking_on_some_node(view);
   std::vector<std::string> names;
@@ -507,7 +507,7 @@ void reconcile_recovery_guard(const View& view, Draft& draft) {
   if (!in_step && !has_guards && !is_exposed) return;
   const CopiesByIndex indices = copies_by_index(view);
   const bool red_in_vain = hold_red(view, draft, red_ones(view, indices));
-  const auto names = no_longer_guarded(view, draft, indices, in_step, red_in_vain);
+  const auto names = no_longer_guarded(view, draft, indices, in_step || stops_all, red_in_vain);
   set_guards(view, draft, indices, is_exposed ? exposed_to_stale_copies(view) : std::vector<std::string>(), names);
   std::string why;
   ask_for(view, draft, kTakeGuardAway, default_of(view.cluster()), names, why);

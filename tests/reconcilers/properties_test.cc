@@ -280,6 +280,14 @@ TEST(ReconcilerProperties, AFullRestartBringsBackTheUnseenNodeThatARedClusterLac
   EXPECT_EQ(world.cluster().health().status(), model::HEALTH_STATUS_GREEN);
 }
 
+TEST(ReconcilerProperties, APreparedFullRestartGoesOnWhenAFailureTurnsTheClusterRed) {
+  using enum Act;
+  World world(8);
+  world.create({World::group("data", 3)});
+  live(world, {{kRestartAll}, {kWait, 2}, {kIndex}, {kFail}, {kIndex, 3}});
+  EXPECT_EQ(world.cluster().health().status(), model::HEALTH_STATUS_GREEN);
+}
+
 TEST(ReconcilerProperties, MastersThatStartAgainDoNotCountOnTheVoteOfOneThatLeaves) {
   using enum Act;
   World world(8);
