@@ -20,6 +20,14 @@ class ReservationsTest : public ControllerFixture {
     agent.set_version("1.11.0");
     return agents;
   }
+  /// Its agent becomes unreachable and a person declares it lost, while no other agent has room.
+  void lose_the_node() {
+    place_search();
+    report(wire::TASK_UNREACHABLE);
+    settle();
+    ASSERT_TRUE(submit(command::DeclareLost{{}, "search", search_node().name(), {}}));
+    settle();
+  }
 };
 
 TEST_F(ReservationsTest, AMachineThatIsAnotherAgentNowKeepsItsNodesPlace) {
@@ -111,11 +119,7 @@ TEST_F(ReservationsTest, ASupersededTaskIsKilledOnlyWhenAKillCanReachIt) {
 }
 
 TEST_F(ReservationsTest, ANodeThatWasDeclaredLostDoesNotWaitForItsFormerTaskAgain) {
-  place_search();
-  report(wire::TASK_UNREACHABLE);
-  settle();
-  ASSERT_TRUE(submit(command::DeclareLost{{}, "search", search_node().name(), {}}));
-  settle();
+  lose_the_node();
   ASSERT_EQ(search_node().place_status(), state::PLACE_STATUS_NONE);
   const std::string former = search_node().task().task_id();
   report(wire::TASK_UNREACHABLE);  // the answer to a reconciliation, before any agent has room
@@ -125,11 +129,7 @@ TEST_F(ReservationsTest, ANodeThatWasDeclaredLostDoesNotWaitForItsFormerTaskAgai
 }
 
 TEST_F(ReservationsTest, TheTaskOfANodeThatWasDeclaredLostIsKilledWhenItReturns) {
-  place_search();
-  report(wire::TASK_UNREACHABLE);
-  settle();
-  ASSERT_TRUE(submit(command::DeclareLost{{}, "search", search_node().name(), {}}));
-  settle();
+  lose_the_node();
   report(wire::TASK_RUNNING);
   settle();
   ASSERT_EQ(ports_.calls_of(Call::KILL).size(), 1U);
