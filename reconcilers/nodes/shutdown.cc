@@ -42,7 +42,10 @@ bool may_be_silent(const View& view) {
   const bool cannot_start = std::ranges::any_of(nodes, [&](const Node& node) {
     return is_in_cold_start(view, node) && std::cmp_less(running_data_nodes, node.task().inputs().awaited_data_nodes());
   });
-  return is_stopping || cannot_start || std::cmp_less(running_masters, quorum(count_masters(view).planned));
+  // The others may still require the vote of a master that leaves.
+  const MasterCount masters = count_masters(view);
+  const std::uint32_t votes_needed = quorum(std::max(masters.planned, masters.possible));
+  return is_stopping || cannot_start || std::cmp_less(running_masters, votes_needed);
 }
 
 /// Elasticsearch does not take a restore up again after all its masters have stopped, and its indices stay red.

@@ -327,6 +327,14 @@ TEST(ReconcilerProperties, ASuspendThatReplacesAScaleInRestsUntilTheResume) {
   EXPECT_EQ(world.cluster().nodes_size(), 1) << world.show();
 }
 
+TEST(ReconcilerProperties, ASuspendDoesNotWaitForAMasterThatLacksTheVoteOfOneThatLeaves) {
+  using enum Act;
+  World world(10);
+  world.create({World::group("front", 2, {model::NODE_ROLE_COORDINATING}), World::group("data", 3)});
+  live(world, {{kWait, 2}, {kScale, 0}, {kSuspend}, {kWait, 3}, {kFail, 5}, {kFail}, {kWait, 1}, {kFail}});
+  EXPECT_EQ(world.joined().size(), 3U) << world.show();
+}
+
 TEST(ReconcilerProperties, MastersCannotSplitWhenAClusterGrowsBeforeItWasSeen) {
   using enum Act;
   for (const std::uint32_t count : {4U, 5U, 7U}) {
