@@ -3,13 +3,28 @@
 #   core <- store, reconcilers (pure) <- loop <- mesos <- runtime <- api
 #
 # tests/tidy checks the arrows. Why the build is laid out as it is: core/decisions/0043.
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(esaas VERSION 0.3.0 LANGUAGES CXX)
 
 set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
+set(CMAKE_CXX_SCAN_FOR_MODULES OFF)  # there are none, and a scan reads each source once more
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
+
+# Clang builds with the standard library of this GCC. By itself it would take Debian's, which is older.
+set(gcc ${CMAKE_CXX_COMPILER})
+if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
+  set(gcc g++)
+  execute_process(COMMAND ${gcc} -print-libgcc-file-name OUTPUT_VARIABLE libgcc COMMAND_ERROR_IS_FATAL ANY)
+  cmake_path(GET libgcc PARENT_PATH gcc_folder)
+  add_compile_options(--gcc-install-dir=${gcc_folder})
+  add_link_options(--gcc-install-dir=${gcc_folder})
+endif()
+execute_process(COMMAND ${gcc} -dumpfullversion OUTPUT_VARIABLE gcc_version OUTPUT_STRIP_TRAILING_WHITESPACE)
+if(gcc_version VERSION_LESS 16)
+  message(FATAL_ERROR "The build needs GCC 16 or later, and ${gcc} is ${gcc_version}")
+endif()
 
 option(BUILD_TESTING "Build the tests and benches, which need more libraries" ON)
 option(ESAAS_SANITIZE_ADDRESS "Build with AddressSanitizer and UndefinedBehaviorSanitizer" OFF)
@@ -76,11 +91,11 @@ add_compile_options($<$<CXX_COMPILER_ID:GNU>:--param=ggc-min-heapsize=1048576>)
 add_compile_definitions(BOOST_ASIO_NO_DEPRECATED BOOST_ALLOW_DEPRECATED_HEADERS)
 
 add_library(esaas_warnings INTERFACE)
-# GCC 12 takes Asio's own operator new and delete of a coroutine frame for a mismatched pair when it optimises.
 target_compile_options(esaas_warnings INTERFACE -Wall -Wextra -Wconversion -Wshadow
+  # GCC takes Asio's own operator new and delete of a coroutine frame for a mismatched pair when it optimises.
   $<$<CXX_COMPILER_ID:GNU>:-Wno-mismatched-new-delete>
-  # Clang tells of what libstdc++ 12 uses in its own std::stable_sort.
-  $<$<CXX_COMPILER_ID:Clang>:-Wno-deprecated-declarations>
+  # Debian's Abseil includes <ciso646>, which has a #warning.
+  -Wno-cpp
   # It is about what headers define, and takes each source in a group for one.
   $<$<AND:$<BOOL:${ESAAS_UNITY_BUILD}>,$<CXX_COMPILER_ID:GNU>>:-Wno-subobject-linkage>
   $<$<BOOL:${ESAAS_WARNINGS_ARE_ERRORS}>:-Werror>)
@@ -226,16 +241,17 @@ set(edge_headers ${common_headers} <fstream> <iostream> <thread>
     <boost/asio/ip/tcp.hpp> <boost/asio/post.hpp> <boost/asio/redirect_error.hpp> <boost/asio/steady_timer.hpp>
     <boost/asio/use_awaitable.hpp> <boost/asio/write.hpp>)
 esaas_precompile(common HEADERS ${common_headers})
+# Debian's Beast uses std::aligned_storage, and clang reports that where our code instantiates it.
+set(for_beast $<$<CXX_COMPILER_ID:Clang>:-Wno-deprecated-declarations>)
 # The edge mostly waits for sockets.
-esaas_precompile(edge HEADERS ${edge_headers} OPTIONS $<$<BOOL:${ESAAS_TEST_BUILD}>:-O0>)
+esaas_precompile(edge HEADERS ${edge_headers} OPTIONS ${for_beast} $<$<BOOL:${ESAAS_TEST_BUILD}>:-O0>)
 
-# Reads and writes the description of the API. Debian's has PyYAML where another one that comes first may lack it.
-find_package(Python3 REQUIRED COMPONENTS Interpreter)
-set(python_with_yaml ${Python3_EXECUTABLE})
-execute_process(COMMAND ${Python3_EXECUTABLE} -c "import yaml" RESULT_VARIABLE lacks_yaml ERROR_QUIET)
-if(lacks_yaml)
-  set(python_with_yaml /usr/bin/python3)
-endif()
+# Generators and tests run in a virtual environment with the packages of .ci/python.txt.
+execute_process(COMMAND ${PROJECT_SOURCE_DIR}/.ci/fetch-python OUTPUT_VARIABLE python_folder OUTPUT_STRIP_TRAILING_WHITESPACE
+                COMMAND_ERROR_IS_FATAL ANY)
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS .ci/python.txt)
+set(Python3_EXECUTABLE ${python_folder}/bin/python)
+find_package(Python3 3.15 REQUIRED COMPONENTS Interpreter)
 
 foreach(folder core store reconcilers api)
   add_subdirectory(${folder})
@@ -247,7 +263,7 @@ if(BUILD_TESTING)
   # A test runs each line once, so optimising it costs more than it saves.
   esaas_precompile(test HEADERS ${edge_headers} <core/events/event.pb.h> <reconcilers/mesos/wire/scheduler.pb.h>
                    <reconcilers/mesos/wire/master.pb.h> <gmock/gmock.h> <gtest/gtest.h>
-                   DEPS esaas_event_proto esaas_mesos_proto GTest::gmock OPTIONS -O0)
+                   DEPS esaas_event_proto esaas_mesos_proto GTest::gmock OPTIONS ${for_beast} -O0)
   add_subdirectory(tests)
   add_subdirectory(bench)
 endif()

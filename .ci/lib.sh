@@ -131,7 +131,7 @@ from_maven() {
 # A virtual environment works only with the interpreter that made it.
 interpreter() { python3 -c 'import os, sys; print(os.path.realpath(sys.executable), sys.version)'; }
 
-# Debian's own Python has no pip, and each copy takes seconds to install, so one virtual environment has it for all.
+# Each copy of pip takes seconds to install, so one virtual environment has it for all.
 install_pip() { python3 -m venv "$1"; }
 python_with_pip() {
   local folder

@@ -74,16 +74,23 @@ def format_passes(files: list[str]) -> bool:
     are not right as a whole. It exits with 1 when lines are to be changed, and prints the change."""
     if not files:
         return True
-    whole = subprocess.run(["clang-format-19", "--dry-run", "--ferror-limit=1", *files], cwd=TOP, capture_output=True, text=True,
+    whole = subprocess.run(["clang-format-22", "--dry-run", "--ferror-limit=1", *files], cwd=TOP, capture_output=True, text=True,
                            errors="replace", check=True)
     suspects = sorted(set(re.findall(r"^(.+?):\d+:\d+: warning: ", whole.stderr, re.MULTILINE)))
-    return not suspects or passes("git", "clang-format-19", "--binary", "clang-format-19", "--diff", BASE, "--", *suspects)
+    return not suspects or passes("git", "clang-format-22", "--binary", "clang-format-22", "--diff", BASE, "--", *suspects)
 
 
-def ruff_passes(files: list[str]) -> bool:
-    fetched = subprocess.run([TOP / ".ci/fetch-ruff"], stdout=subprocess.PIPE, text=True, check=True)
-    ruff = Path(fetched.stdout.strip()) / "bin/ruff"
-    return passes(ruff, "check", "--quiet", "--no-cache", "--select", "E,F,W,B,PLE", "--ignore", "E501", *files)
+def python_passes(files: list[str]) -> bool:
+    fetched = subprocess.run([TOP / ".ci/fetch-linters"], stdout=subprocess.PIPE, text=True, check=True)
+    tools = Path(fetched.stdout.strip()) / "bin"
+    results = [passes(tools / "ruff", "check", "--quiet", "--no-cache", "--target-version", "py315", "--select", "E,F,W,B,PLE",
+                      "--ignore", "E501", *files)]
+    with tempfile.TemporaryDirectory() as cache:
+        for name in files:  # one by one: each is a program, and two may import modules of the same name
+            if not name.startswith(UNTYPED):
+                results.append(passes(tools / "python", "-m", "mypy", "--disallow-untyped-defs", "--ignore-missing-imports",
+                                      "--follow-imports=skip", "--cache-dir", cache, name))
+    return all(results)
 
 
 def usings_pass(files: list[str]) -> bool:
@@ -102,17 +109,12 @@ def usings_pass(files: list[str]) -> bool:
 
 def texts_pass(files: list[str]) -> bool:
     python = [name for name in files if name.endswith(".py")]
-    typed = [name for name in python if not name.startswith(UNTYPED)]
     shell = [name for name in files if is_shell_script(name)]
     sources = [name for name in output_of("git", "ls-files", "-co", "--exclude-standard", "*.cc").split() if (TOP / name).is_file()]
     results = [format_passes([name for name in files if name.endswith((".cc", ".h"))]),
                usings_pass([name for name in sources if name.startswith(PRODUCT) or name in files])]
     if python:
-        results.append(ruff_passes(python))
-    with tempfile.TemporaryDirectory() as cache:
-        for name in typed:  # one by one: each is a program, and two may import modules of the same name
-            results.append(passes("mypy", "--disallow-untyped-defs", "--ignore-missing-imports", "--follow-imports=skip",
-                                  "--cache-dir", cache, name))
+        results.append(python_passes(python))
     if shell:
         results.append(passes("shellcheck", "--severity=warning", "--external-sources", "--source-path=SCRIPTDIR", *shell))
     print(f"lint: {len(files)} changed files, {len(python)} of them Python, {len(shell)} shell scripts")
@@ -126,7 +128,7 @@ def sources_of(unit: Path) -> list[str]:
 
 
 def findings_in(unit: Path, build: Path, files: str) -> list[str]:
-    ended = subprocess.run(["clang-tidy-19", "--quiet", "-p", build, f"--header-filter={files}", unit], cwd=TOP,
+    ended = subprocess.run(["clang-tidy-22", "--quiet", "-p", build, f"--header-filter={files}", unit], cwd=TOP,
                            capture_output=True, text=True, check=False)
     findings = [one for one in re.split(r"^(?=\S+: error: )", ended.stdout, flags=re.MULTILINE) if one.strip()]
     if ended.returncode not in (0, 1) or (ended.returncode == 1 and not findings):

@@ -13,6 +13,17 @@ require_debian() {
     .ci/${0##*/}"
 }
 
+# Names each tool that is missing or too old.
+require_toolchain() {
+  local tool least found lacking=
+  while read -r tool least; do
+    found=$("$tool" --version 2>/dev/null </dev/null | grep -oE '[0-9]+(\.[0-9]+)+' | head -n 1) || true
+    printf '%s\n' "$least" "$found" | sort --version-sort --check=quiet || lacking+=$'\n'"    $tool $least or later (found: ${found:-none})"
+  done <<<$'g++ 16\ncmake 4.4\npython3 3.15\nnode 26\njava 25\nmvn 3.10'
+  [ -z "$lacking" ] || die "this command needs$lacking
+Install them yourself, or with sudo .ci/install-toolchain. The container of .ci/Containerfile has them."
+}
+
 # In a container /proc/meminfo shows the host, so the limit of its cgroup counts too.
 available_mib() {
   { cat /proc/meminfo /sys/fs/cgroup/{memory.max,memory/memory.limit_in_bytes} 2>/dev/null || true; } |

@@ -89,7 +89,7 @@ def rules() -> Iterator[str]:
 
     yield "# Rules\nThese rules can hold a step. [When an operation waits](../operate.md) explains your options.\n"
     _, *parts = re.split(r"// ---- (.*) ----", read("core/model/rule_ids.h"))
-    for title, source in zip(parts[::2], parts[1::2]):
+    for title, source in zip(parts[::2], parts[1::2], strict=True):
         yield f"\n## {title}\n"
         yield from items(source)
     yield "\n## Freezes and policies\n"

@@ -8,7 +8,7 @@ set(routes ${CMAKE_CURRENT_BINARY_DIR}/routes.json)
 set(handlers ${PROJECT_BINARY_DIR}/generated/api/routes/handlers.h)
 set(route_table ${CMAKE_CURRENT_BINARY_DIR}/route_table.cc)
 add_custom_command(OUTPUT ${description} BYPRODUCTS ${routes} ${handlers} ${route_table}
-  COMMAND ${python_with_yaml} -B ${CMAKE_CURRENT_SOURCE_DIR}/describe.py ${description} ${routes} ${handlers} ${route_table}
+  COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/describe.py ${description} ${routes} ${handlers} ${route_table}
   DEPENDS describe.py routes/declarations.py openapi.yaml openapi_examples.json ${described} VERBATIM)
 add_custom_target(esaas_routes DEPENDS ${description})
 add_dependencies(generated_sources esaas_routes)
@@ -21,7 +21,7 @@ file(GLOB message_files CONFIGURE_DEPENDS messages/*.json)
 set(message_ids ${CMAKE_CURRENT_BINARY_DIR}/message_ids.cc)
 set(chinese ${CMAKE_CURRENT_BINARY_DIR}/zh_server.json)
 add_custom_command(OUTPUT ${message_ids} BYPRODUCTS ${chinese}
-  COMMAND ${python_with_yaml} ${CMAKE_CURRENT_SOURCE_DIR}/messages/collect.py ${message_ids} ${chinese}
+  COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/messages/collect.py ${message_ids} ${chinese}
   DEPENDS messages/collect.py ${message_files} VERBATIM)
 target_sources(esaas_description PRIVATE ${message_ids})
 
@@ -68,9 +68,12 @@ target_compile_definitions(esaas PRIVATE ESAAS_VERSION="${PROJECT_VERSION}")
 
 # A release hardly optimises the command line, which waits for the server, and the embedded Mesos, which serves evaluations. Of
 # a template that several libraries instantiate the linker keeps the first copy, so it is shown the optimised ones first.
-foreach(library esaas_embedded esaas_cli)
-  target_compile_options(${library} PRIVATE "$<$<CONFIG:Release>:-Og;-Wno-maybe-uninitialized>")  # at -Og GCC guesses wrong
-endforeach()
+if(CMAKE_BUILD_TYPE STREQUAL "Release")
+  foreach(library esaas_embedded esaas_cli)
+    target_compile_options(${library} PRIVATE -Og -Wno-maybe-uninitialized)  # at -Og GCC guesses wrong
+    set_target_properties(${library} PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)  # they are for -O2 only
+  endforeach()
+endif()
 foreach(library event_proto model_proto mesos_proto core store reconcilers loop runtime server)
   target_link_options(esaas PRIVATE $<$<CONFIG:Release>:$<TARGET_FILE:esaas_${library}>>)
 endforeach()

@@ -15,7 +15,7 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
-import yaml  # type: ignore[import]
+import yaml
 from routes.declarations import handlers_header, load, operations_of, read_paths, table_source, takes, without_internals
 
 TOP = Path(__file__).resolve().parent.parent

@@ -105,7 +105,7 @@ Result<void> create_topic(const model::KafkaCluster& cluster, const std::string&
 /// Made beforehand, and each with a hash of its own, so that they compress as the log's do.
 Result<std::vector<std::string>> label_records() {
   std::vector<std::string> records(4096);
-  for (std::uint64_t n = 0; std::string & record : records) {
+  for (std::uint64_t n = 0; std::string& record : records) {
     event::Event event = label_event(n++);
     const Hash hash = blake2b_256(event.operation_id());
     event.set_prev_hash(std::string(hash.begin(), hash.end()));

@@ -98,11 +98,11 @@ esaas_test_program(api_routes_test SOURCES api/*_test.cc EXCEPT ${beside_routes}
 set(answers ${CMAKE_CURRENT_BINARY_DIR}/answers.jsonl)
 esaas_unit_test(api_routes_test)
 set_property(TEST api_routes_test APPEND PROPERTY ENVIRONMENT ESAAS_RECORDED_ANSWERS=${answers})
-esaas_add_test(openapi_answers_test unit ${python_with_yaml} ${CMAKE_CURRENT_SOURCE_DIR}/api/openapi_answers_test.py ${answers}
+esaas_add_test(openapi_answers_test unit ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/api/openapi_answers_test.py ${answers}
                ${answers}.served ${CMAKE_CURRENT_SOURCE_DIR}/api/terminal/answers.jsonl)
-esaas_add_test(served_answers_test manual ${python_with_yaml} -B ${CMAKE_CURRENT_SOURCE_DIR}/api/served_answers_test.py
+esaas_add_test(served_answers_test manual ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/api/served_answers_test.py
                $<TARGET_FILE:esaas> ${PROJECT_BINARY_DIR}/api/openapi.yaml ${answers}.served)
-esaas_add_test(openapi_valid_test manual ${python_with_yaml} -B ${CMAKE_CURRENT_SOURCE_DIR}/api/openapi_valid_test.py
+esaas_add_test(openapi_valid_test manual ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/api/openapi_valid_test.py
                ${PROJECT_BINARY_DIR}/api/openapi.yaml)
 set_tests_properties(api_routes_test served_answers_test PROPERTIES FIXTURES_SETUP answers)
 set_tests_properties(openapi_answers_test PROPERTIES FIXTURES_REQUIRED answers)
@@ -118,12 +118,12 @@ esaas_add_test(reference_test manual ${Python3_EXECUTABLE} -B ${PROJECT_SOURCE_D
 esaas_add_test(terminal_test manual ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/api/terminal_test.py $<TARGET_FILE:esaas>
                $<TARGET_FILE:shifted_clock>)
 esaas_add_test(messages_test manual ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/api/messages_test.py)
-set(grammar ${python_with_yaml} -B ${CMAKE_CURRENT_SOURCE_DIR}/api/grammar_test.py)
+set(grammar ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/api/grammar_test.py)
 esaas_add_test(grammar_test manual ${grammar} Names $<TARGET_FILE:esaas> ${PROJECT_BINARY_DIR}/api/openapi.yaml)
 # It starts the program thousands of times, which takes minutes.
 esaas_add_test(grammar_effects_test stories ${grammar} Effects $<TARGET_FILE:esaas> ${PROJECT_BINARY_DIR}/api/openapi.yaml)
 set_tests_properties(grammar_effects_test PROPERTIES TIMEOUT 1800)
-esaas_add_test(kept_contract_test manual ${python_with_yaml} ${CMAKE_CURRENT_SOURCE_DIR}/api/kept_contract_test.py
+esaas_add_test(kept_contract_test manual ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/api/kept_contract_test.py
                $<TARGET_FILE:esaas> ${PROJECT_BINARY_DIR}/api/openapi.yaml)
 
 esaas_test_program(simulation_test SOURCES simulation/**_test.cc DEPS esaas_simulation_parts esaas_allocator)

@@ -6,7 +6,6 @@
 
 #include "api/config/sources.h"
 #include "api/config/yaml_text.h"
-#include "core/base/contains.h"
 #include "reconcilers/kubernetes/manifests/overlay.h"
 
 namespace esaas::api::config {
@@ -120,13 +119,14 @@ void read_platforms(TableReader& top, const std::filesystem::path& directory, co
   const std::vector<std::string> names = platforms.names();
   for (std::size_t i = 0; i < readers.size(); ++i) {
     for (const std::string& other : platforms.scheduled[i].reaches) {
-      if (!contains(names, other))
+      if (!std::ranges::contains(names, other))
         readers[i].mistake("reaches", "names " + other + ", which is not a platform of this file");
     }
   }
   if (!platforms.has_mesos) platforms.default_name = platforms.scheduled.front().name;
   top.text("default_platform", platforms.default_name);
-  if (!contains(names, platforms.default_name)) top.mistake("default_platform", "is not a platform of this file");
+  if (!std::ranges::contains(names, platforms.default_name))
+    top.mistake("default_platform", "is not a platform of this file");
 }
 
 }  // namespace esaas::api::config

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
-import yaml  # type: ignore[import]
+import yaml
 
 Schema = dict[str, Any]
 ROLES = {"V": "VIEWER", "O": "OPERATOR", "B": "BILLING", "A": "ADMIN", "S": "SEARCHER", "G": "GATEWAY"}

@@ -8,7 +8,6 @@
 #include "api/routes/operations/fit_preview.h"
 #include "api/routes/present.h"
 #include "api/routes/submit.h"
-#include "core/base/contains.h"
 #include "core/base/proto_json.h"
 #include "core/events/event.pb.h"
 #include "core/model/rule_names.h"
@@ -84,9 +83,11 @@ asio::awaitable<Result<std::shared_ptr<PreviewedSteps>>> judge_steps(const Call&
   const auto meters = call.foundation.front.status().copy_tallies;
   const auto meter = meters != nullptr && meters->contains(name) ? meters->at(name) : nullptr;
   if (!steps->requests.front().has_create()) {
-    const auto waits = [&](const std::string& id) { return contains(checked.cluster->queued_operations(), id); };
-    steps->is_queued =
-        !contains(steps->ids, checked.cluster->active_operation()) && std::ranges::any_of(steps->ids, waits);
+    const auto waits = [&](const std::string& id) {
+      return std::ranges::contains(checked.cluster->queued_operations(), id);
+    };
+    steps->is_queued = !std::ranges::contains(steps->ids, checked.cluster->active_operation()) &&
+                       std::ranges::any_of(steps->ids, waits);
     ESAAS_CO_TRY(steps->before, steps->is_queued ? find_cluster_to_be(call, name) : find_cluster(call, name));
     auto questions = reconcile::questions_for(*steps->before, steps->requests, tenant.get());
     if (questions)

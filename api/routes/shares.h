@@ -47,7 +47,7 @@ boost::asio::awaitable<Result<T>> ask_in_share(std::shared_ptr<http::Exchange> e
     }
   }
   std::function<void(std::function<void(Result<T>)>)> holding = [&](std::function<void(Result<T>)> answer) {
-    start([held = std::move(share), answer = std::move(answer)](Result<T> result) { answer(std::move(result)); });
+    start([held = std::move(share), answer = std::move(answer)](Result<T>&& result) { answer(std::move(result)); });
   };
   auto answer =
       co_await exchange->ask<Result<T>>(std::move(holding), timeout.value_or(exchange->limits.answer_timeout));

@@ -5,7 +5,6 @@
 
 #include <google/protobuf/util/message_differencer.h>
 #include <iterator>
-#include "core/base/contains.h"
 #include "core/commands/admission.h"
 #include "core/commands/begin.h"
 #include "core/commands/cancel.h"
@@ -96,7 +95,8 @@ Result<Events> begin_in_place_of(const state::Operation* active, const state::Cl
 bool overwrites(const model::Request& later, const model::Request& earlier) {
   const auto things = model::things_of(earlier);
   const auto later_things = model::things_of(later);
-  if (things.empty() || !std::ranges::all_of(things, [&](const auto& thing) { return contains(later_things, thing); }))
+  if (things.empty() ||
+      !std::ranges::all_of(things, [&](const auto& thing) { return std::ranges::contains(later_things, thing); }))
     return false;
   if (earlier.has_scale() || earlier.has_configure() || earlier.kind_case() != later.kind_case()) return true;
   // A size may be given in part.

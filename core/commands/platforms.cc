@@ -4,7 +4,6 @@
 
 #include <algorithm>
 
-#include "core/base/contains.h"
 #include "core/commands/checks.h"
 #include "core/commands/repositories.h"
 #include "core/commands/validate.h"
@@ -22,7 +21,7 @@ const model::Platforms& platforms_in(const Context& context) {
 }
 
 Result<void> check_is_configured(const model::Platforms& platforms, std::string_view name, std::string_view field) {
-  if (contains(platforms.names(), name)) return {};
+  if (std::ranges::contains(platforms.names(), name)) return {};
   return refuse(field, "must be one of " + joined(platforms.names()), "known_platform");
 }
 

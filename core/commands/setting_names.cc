@@ -4,7 +4,6 @@
 #include <array>
 #include <ranges>
 
-#include "core/base/contains.h"
 #include "core/commands/checks.h"
 
 namespace esaas::command {
@@ -32,7 +31,8 @@ std::string canonical_key(std::string_view key) {
   std::string canonical;
   for (const auto range : key | std::views::split('.')) {
     const std::string_view part(range.begin(), range.end());
-    if (std::ranges::all_of(part, is_digit) || (canonical.empty() && contains(kStrippedPrefixes, part))) continue;
+    if (std::ranges::all_of(part, is_digit) || (canonical.empty() && std::ranges::contains(kStrippedPrefixes, part)))
+      continue;
     if (!canonical.empty()) canonical += '.';
     for (const char c : part) {
       if (is_upper(c) && !canonical.empty() && is_lower(canonical.back())) canonical += '_';
@@ -51,11 +51,13 @@ bool names_secret(std::string_view key) {
 bool names_foreign_file(const model::Setting& setting) {
   const std::string key = canonical_key(setting.key());
   // Elasticsearch 2 takes the appenders of its log from its settings: any class, and any file.
-  if (contains(kAlwaysFiles, std::string_view(key)) || key.starts_with("path.") || key.starts_with("appender."))
+  if (std::ranges::contains(kAlwaysFiles, std::string_view(key)) || key.starts_with("path.") ||
+      key.starts_with("appender."))
     return true;
   // Attributes are labels, and a bucket's base path is none of the machine.
   if (key.starts_with("node.attr.") || key.ends_with("base_path")) return false;
-  if (!contains(kFileWords, std::string_view(key).substr(key.find_last_of("._") + 1)) && !key.contains(".files."))
+  if (!std::ranges::contains(kFileWords, std::string_view(key).substr(key.find_last_of("._") + 1)) &&
+      !key.contains(".files."))
     return false;
   return std::ranges::any_of(std::string_view(setting.value()) | std::views::split(','),
                              [](const auto& one) { return leaves_folder(std::string_view(one.begin(), one.end())); });

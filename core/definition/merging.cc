@@ -5,7 +5,6 @@
 #include <algorithm>
 #include <array>
 
-#include "core/base/contains.h"
 #include "core/base/json_reading.h"
 #include "core/base/proto_json.h"
 #include "core/definition/defaults.h"
@@ -38,7 +37,7 @@ json::array overlaid_items(const json::value& now, const json::array& wanted, co
 }
 
 json::value overlaid(const json::value& now, const json::value& wanted, const std::string& path) {
-  if (contains(kWhole, path)) return wanted;
+  if (std::ranges::contains(kWhole, path)) return wanted;
   if (wanted.is_array() && !key_of_list(path).empty()) return overlaid_items(now, wanted.get_array(), path);
   if (!wanted.is_object()) return wanted;
   json::object both = object_at(now);
@@ -46,7 +45,7 @@ json::value overlaid(const json::value& now, const json::value& wanted, const st
     const std::string inner = (path.empty() ? "" : path + ".").append(name);
     if (!value.is_null()) {
       both[name] = overlaid(json_at(now, {name}), value, inner);
-    } else if (!contains(kKeptIfNull, inner)) {
+    } else if (!std::ranges::contains(kKeptIfNull, inner)) {
       both.erase(name);
     }
   }

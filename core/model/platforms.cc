@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "core/base/contains.h"
 #include "core/base/hash.h"
 
 namespace esaas::model {
@@ -26,7 +25,7 @@ bool Platforms::has_snapshot_folder(std::string_view name) const {
 
 bool Platforms::reach_each_other(std::string_view one, std::string_view other) const {
   const auto lists = [this](std::string_view from, std::string_view to) {
-    return find(from) != nullptr && contains(find(from)->reaches, to);
+    return find(from) != nullptr && std::ranges::contains(find(from)->reaches, to);
   };
   return one == other || lists(one, other) || lists(other, one);
 }

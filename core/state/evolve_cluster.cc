@@ -5,7 +5,6 @@
 #include <map>
 #include <tuple>
 
-#include "core/base/contains.h"
 #include "core/state/evolve_elasticsearch.h"
 #include "core/state/fleet_state.h"
 #include "core/state/kept.h"
@@ -56,7 +55,7 @@ void set_placement(Cluster& cluster, model::NodeGroup& group, const event::Place
   group.set_disk_type(change.after().disk_type());
   *group.mutable_constraints() = change.after().constraints();
   const auto mark = [&](model::Place& place) {
-    if (!contains(change.outdated(), place.volume_id())) return place.clear_outdated();
+    if (!std::ranges::contains(change.outdated(), place.volume_id())) return place.clear_outdated();
     if (!place.has_outdated()) *place.mutable_outdated() = change.before();
   };
   for (Node& node : *cluster.mutable_nodes()) {

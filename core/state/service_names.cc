@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "core/base/contains.h"
 #include "core/state/isolation.h"
 #include "core/state/node_facts.h"
 
@@ -30,7 +29,7 @@ std::vector<std::string> services_wanted_by(const Cluster& cluster, std::string_
   if (!wants_service_on(cluster, platform)) return {};
   std::vector<std::string> names{cluster.name()};
   for (const model::Address& address : cluster.addresses().items()) {
-    if (address.inherited() && !contains(names, address.name())) names.push_back(address.name());
+    if (address.inherited() && !std::ranges::contains(names, address.name())) names.push_back(address.name());
   }
   return names;
 }
@@ -38,7 +37,7 @@ std::vector<std::string> services_wanted_by(const Cluster& cluster, std::string_
 const Cluster* holder_of_service(const FleetState& state, const model::ScheduledPlatform& platform,
                                  std::string_view tenant, std::string_view space, const std::string& name) {
   const auto wants_it = [&](const Cluster& one) {
-    return contains(services_wanted_by(one, platform.name), name) &&
+    return std::ranges::contains(services_wanted_by(one, platform.name), name) &&
            model::namespace_of(platform.namespace_prefix, unshared_tenant_name(one)) == space;
   };
   const Cluster* holder = state.find_cluster(name);
@@ -63,7 +62,7 @@ std::vector<std::string> service_names(const Cluster& cluster, const model::Plat
       const std::string in_space =
           name + "." + model::namespace_of(platform.namespace_prefix, unshared_tenant_name(cluster));
       for (const std::string& one : {in_space + ".svc", name, in_space, in_space + ".svc.cluster.local"}) {
-        if (!contains(all, one)) all.push_back(one);
+        if (!std::ranges::contains(all, one)) all.push_back(one);
       }
     }
   };

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "core/base/contains.h"
 #include "core/state/outside.h"
 #include "reconcilers/before7/recovery_guard.h"
 #include "reconcilers/nodes/outsiders.h"
@@ -32,10 +31,10 @@ event::Event drain_finished(const Node& node) {
 
 /// Applied as far as we know: Elasticsearch confirmed it, and does not show otherwise.
 bool is_excluded(const View& view, const Node& node) {
-  if (!contains(view.cluster().exclusions_intended(), node.name())) return false;
-  if (!contains(view.cluster().exclusions_applied(), node.name())) return false;
+  if (!std::ranges::contains(view.cluster().exclusions_intended(), node.name())) return false;
+  if (!std::ranges::contains(view.cluster().exclusions_applied(), node.name())) return false;
   const auto& seen = view.fresh()->excluded_nodes;
-  return !seen || contains(*seen, node.name());
+  return !seen || std::ranges::contains(*seen, node.name());
 }
 
 void begin_drain(const View& view, Draft& draft, const Node& node) {

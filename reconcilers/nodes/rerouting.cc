@@ -4,7 +4,6 @@
 #include <array>
 #include <chrono>
 
-#include "core/base/contains.h"
 #include "core/events/event.pb.h"
 #include "core/state/evolve_elasticsearch.h"
 #include "core/state/fleet_state.h"
@@ -26,7 +25,7 @@ bool has_copy(const View& view, ShardState state) {
 
 bool waits_for_copies(const View& view, const state::Hold& hold) {
   if (hold.rule() != rule::kDrainWaitsForShards) {
-    return contains(kWaitForUnassigned, hold.rule()) && view.fresh()->health.unassigned_shards() > 0;
+    return std::ranges::contains(kWaitForUnassigned, hold.rule()) && view.fresh()->health.unassigned_shards() > 0;
   }
   const state::Node* node = state::find_node(view.cluster(), hold.node());
   return node != nullptr && view.copies_on(*node) > 0;

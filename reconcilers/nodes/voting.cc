@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <iterator>
 
-#include "core/base/contains.h"
 #include "core/events/event.pb.h"
 #include "reconcilers/nodes/leaving.h"
 #include "reconcilers/plan/facts/returning.h"
@@ -25,13 +24,13 @@ event::Event intended(const std::vector<std::string>& names) {
 /// It may come back only to be drained, and then needs no vote. One that has stopped is excluded until the cluster is
 /// seen without it: who takes the exclusion away before Elasticsearch has missed the node gives it its vote again.
 bool stays_excluded(const View& view, const Node& node) {
-  if (!contains(view.cluster().voting_exclusions_intended(), node.name())) return false;
+  if (!std::ranges::contains(view.cluster().voting_exclusions_intended(), node.name())) return false;
   return may_run(node) || !view.answers_without(node);
 }
 
 /// The same of one that is forgotten.
 bool is_unknown_member(const View& view, const std::string& name) {
-  if (view.fresh() == nullptr || !contains(view.fresh()->nodes, name)) return false;
+  if (view.fresh() == nullptr || !std::ranges::contains(view.fresh()->nodes, name)) return false;
   return std::ranges::none_of(view.cluster().nodes(), [&](const Node& node) { return node.name() == name; });
 }
 
@@ -52,8 +51,9 @@ std::vector<std::string> gone_voters(const View& view) {
   const auto may_be_back = [&](const Node& node) { return may_come_back(view, node); };
   const bool is_sure = excludes_by_id(view) && std::ranges::none_of(view.cluster().nodes(), may_be_back);
   std::vector<std::string> ids;
-  std::ranges::copy_if(*voters, std::back_inserter(ids),
-                       [&](const std::string& voter) { return is_id(voter) && (is_sure || contains(before, voter)); });
+  std::ranges::copy_if(*voters, std::back_inserter(ids), [&](const std::string& voter) {
+    return is_id(voter) && (is_sure || std::ranges::contains(before, voter));
+  });
   return ids;
 }
 
@@ -61,7 +61,7 @@ std::vector<std::string> gone_voters(const View& view) {
 /// those that shall not, and no vote can move. Clearing the list is harmless while none of the latter is being stopped.
 bool is_blocked_by_an_older_name(const View& view) {
   const auto& wanted = view.cluster().voting_exclusions_intended();
-  const auto is_wanted = [&](const std::string& name) { return contains(wanted, name); };
+  const auto is_wanted = [&](const std::string& name) { return std::ranges::contains(wanted, name); };
   const auto runs_on = [&](const std::string& name) {
     const Node* node = state::find_node(view.cluster(), name);
     return node != nullptr && is_joined(*node) && !node->task().kill_intended();
@@ -98,7 +98,7 @@ void reconcile_voting(const View& view, Draft& draft) {
   // Shorter only when nobody on it is left: Elasticsearch clears the list as a whole.
   if (!names.empty()) {
     for (const std::string& name : before) {
-      if (is_id(name) == is_by_id && !contains(names, name)) names.push_back(name);
+      if (is_id(name) == is_by_id && !std::ranges::contains(names, name)) names.push_back(name);
     }
   }
   std::ranges::sort(names);

@@ -2,9 +2,9 @@
 
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <set>
 
-#include "core/base/contains.h"
 #include "tests/advice/patient.h"
 
 namespace esaas::advice {
@@ -220,7 +220,7 @@ TEST(Checks, AreSilentShortOfTheirCondition) {
     Patient patient;
     one.plant(patient, false);
     EXPECT_FALSE(patient.finding(one.check)) << one.check;
-    EXPECT_FALSE(contains(patient.report().not_judged, one.check)) << one.check;
+    EXPECT_FALSE(std::ranges::contains(patient.report().not_judged, one.check)) << one.check;
   }
 }
 

@@ -2,9 +2,9 @@
 
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <fstream>
 
-#include "core/base/contains.h"
 #include "tests/advice/patient.h"
 #include "tests/support/source_dir.h"
 
@@ -55,11 +55,11 @@ TEST(Examine, ARollingRestartIsNoFindingNorIsItsInspectionAfterwards) {
 TEST(Examine, MissingOrOldDataIsNotJudged) {
   Patient patient;
   patient.before.parts &= ~kStats;
-  EXPECT_TRUE(contains(patient.report().not_judged, "slow_queries"));
-  EXPECT_FALSE(contains(patient.report().not_judged, "volume_full"));
+  EXPECT_TRUE(std::ranges::contains(patient.report().not_judged, "slow_queries"));
+  EXPECT_FALSE(std::ranges::contains(patient.report().not_judged, "volume_full"));
   patient.story.now += 14h;
-  EXPECT_TRUE(contains(patient.report().not_judged, "volume_full"));
-  EXPECT_TRUE(contains(patient.report().not_judged, "heap_pressure"));
+  EXPECT_TRUE(std::ranges::contains(patient.report().not_judged, "volume_full"));
+  EXPECT_TRUE(std::ranges::contains(patient.report().not_judged, "heap_pressure"));
 }
 
 TEST(Examine, ARepairHasItsPriceAndSaysWhetherItCanBeUndone) {
@@ -174,8 +174,8 @@ TEST(Examine, FiltersThatAreTooMuchWorkAreNotJudged) {
   patient.index().settings["routing.allocation.exclude._name"] = names;
   patient.seen.persistent["cluster.routing.allocation.exclude._name"] = names;
   const Report report = patient.report();
-  EXPECT_TRUE(contains(report.not_judged, "filter_unsatisfiable"));
-  EXPECT_TRUE(contains(report.not_judged, "cluster_filter"));
+  EXPECT_TRUE(std::ranges::contains(report.not_judged, "filter_unsatisfiable"));
+  EXPECT_TRUE(std::ranges::contains(report.not_judged, "cluster_filter"));
 }
 
 }  // namespace

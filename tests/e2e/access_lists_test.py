@@ -7,6 +7,7 @@ are served all the while. Elasticsearch is played by a script that sleeps.
 """
 
 import datetime
+import itertools
 import json
 import os
 import signal
@@ -76,11 +77,11 @@ class Member(RefusedRoles):
         self.esaas.wait(f"{who}: {action} is tried {count} times", lambda: len(self.events(cluster, kind)) >= count, timeout=240)
         self.esaas.wait(f"{who}: the refusal of {action} is told", is_told)
         tries = [seconds(event) for event in self.events(cluster, kind)][:count]
-        pauses = [after - before for before, after in zip(tries, tries[1:])]
+        pauses = [after - before for before, after in itertools.pairwise(tries)]
         events = [event for event in self.events(cluster) if tries[0] <= seconds(event) < tries[-1]]
         self.report(f"{action} refused after pauses of {', '.join(f'{pause:.1f}' for pause in pauses)} s: {len(events)} events")
         # An offer that was declined meanwhile comes back up to 10 s later: each try may be late, and none is early.
-        early = [pause for pause, least in zip(pauses, LEAST_PAUSES) if pause < least - 0.1]
+        early = [pause for pause, least in zip(pauses, LEAST_PAUSES, strict=False) if pause < least - 0.1]
         assert not early, pauses
         assert len(events) <= 60, events
 

@@ -185,7 +185,7 @@ class Security(Killing):
         self.esaas.wait("every node answers", lambda: all(status(address) == 200 for address in addresses))
         writer.stop()
         after = [certificate_of(address) for address in addresses]
-        assert all(old["serialNumber"] != new["serialNumber"] for old, new in zip(before, after))
+        assert all(old["serialNumber"] != new["serialNumber"] for old, new in zip(before, after, strict=True))
         assert all(ssl.cert_time_to_seconds(new["notAfter"]) > time.time() + 300 * 86400 for new in after)
         assert self.attempts()["proxy-0"] == 1, "the proxy was not restarted"
         assert writer.failed == 0 and not writer.missing(endpoint), writer.failed

@@ -169,7 +169,7 @@ class SideBySide:
             side.write()
             side.ask("/news", method="DELETE")
         self.both(lose)
-        for side, written in zip(self.sides, before):
+        for side, written in zip(self.sides, before, strict=True):
             side.written = written
         self.change("restored from a snapshot", "snapshot", "restore", "-", "nightly", "all")
         self.second.change("snapshot", "delete", "-", "nightly", "all")

@@ -159,7 +159,7 @@ class CloudEventsReceiver(Receiver):
         seqs = [event["data"]["seq"] for event in events]
         assert seqs == sorted(set(seqs)), f"not in order: {seqs}"
         assert headers["ESaaS-First-Seq"] == str(seqs[0]) and headers["ESaaS-Last-Seq"] == str(seqs[-1]), headers
-        for event, seq in zip(events, seqs):
+        for event, seq in zip(events, seqs, strict=True):
             assert event["specversion"] == "1.0" and event["source"].startswith("urn:esaas:log:"), event
             assert event["type"] == "esaas." + event["data"]["kind"] and int(event["sequence"]) == seq, event
             assert self.ids.setdefault(event["id"], seq) == seq, f"one id for two: {event}"
@@ -410,7 +410,7 @@ class Sinks:
         for what, sink, topic in (("Kafka", "topic", "events"), ("Kafka over TLS", "secured", "secured")):
             messages = self.kafka.messages(topic)
             events = [json.loads(value) for _, _, value in messages]
-            for (headers, key, _), event in zip(messages, events):
+            for (headers, key, _), event in zip(messages, events, strict=True):
                 assert headers == {"seq": str(event["seq"]), "sink": sink}, headers
                 assert key == (event.get("cluster") or event.get("tenant") or "null"), (key, event)
             self.compare(what, events, wanted)

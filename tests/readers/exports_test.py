@@ -2,7 +2,7 @@
 
 WRITER makes the files, and says by other views of the log what has to be in them. DuckDB reads CSV, JSON lines and .zst
 files, and its sums have to be exact; the cloudevents package reads the CloudEvents; the FinOps Foundation's focus-validator
-checks the FOCUS files against FOCUS 1.0, the newest version that it has rules for; what 1.1 has besides is checked by what
+checks the FOCUS files against FOCUS 1.0 (no release of it has rules for 1.1); what 1.1 has besides is checked by what
 its text says. Each reader is shown a broken file too, which it has to refuse.
 """
 
@@ -125,7 +125,7 @@ def check_focus_11(folder, scratch):
     assert focus_findings(rows, scratch) == [], folder
     names = [name for name in rows[0] if not name.startswith("x_")]
     assert names == sorted(names) == rows[0][:len(names)] and set(names) == {*old[0], *COLUMNS_OF_11} & set(names)
-    new = [dict(zip(rows[0], row)) for row in rows[1:]]
+    new = [dict(zip(rows[0], row, strict=True)) for row in rows[1:]]
     assert [{name: value for name, value in row.items() if name not in COLUMNS_OF_11} for row in new] == old, folder
     for row in new:
         assert (row["ServiceCategory"], row["ServiceSubcategory"]) == ("Databases", "NoSQL")
@@ -140,7 +140,7 @@ def check_charges(folder, scratch):
     with open(folder / "charges.csv", newline="") as file:
         rows = list(csv.reader(file))
     assert focus_findings(rows, scratch) == [], "charges"
-    entries = [dict(zip(rows[0], row)) for row in rows[1:]]
+    entries = [dict(zip(rows[0], row, strict=True)) for row in rows[1:]]
     billed = [one for one in entries if one["BillingPeriodStart"] == "2016-10-01T00:00:00Z"]
     assert sum(Decimal(one["BilledCost"]) for one in billed) == Decimal((folder / "charges.txt").read_text())
     kinds = sorted(one["ChargeCategory"] for one in billed if one["ChargeCategory"] != "Usage")

@@ -3,6 +3,7 @@ program: it goes through time from one event to the next, and adds up what is in
 """
 
 import collections
+import itertools
 from datetime import datetime, timedelta
 from fractions import Fraction
 from zoneinfo import ZoneInfo
@@ -127,7 +128,7 @@ def use_by_month(events, books, year, tenants):
     for event in sorted(events, key=lambda one: (moment_of(one), one["seq"])):
         us = moment_of(event)
         bounds = [last, *(cut for cut in cuts if last is not None and last < cut < us), us]
-        for begin, end in zip(bounds, bounds[1:]):
+        for begin, end in itertools.pairwise(bounds):
             for name, cluster in fleet.clusters.items() if end != begin else ():
                 prices = books.price_list(cluster["tenant"], begin)
                 month = sum(moment <= begin for moment in begins[cluster["tenant"]])

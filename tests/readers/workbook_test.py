@@ -24,8 +24,8 @@ def check(workbook, lines):
     head, *rows = sheet.iter_rows()
     assert [cell.value for cell in head] == list(records[0]), head
     assert len(rows) == len(records) > 100, len(rows)
-    for row, record in zip(rows, records):
-        for cell, (name, value) in zip(row, record.items()):
+    for row, record in zip(rows, records, strict=True):
+        for cell, (name, value) in zip(row, record.items(), strict=True):
             if name in MOMENTS:
                 moment = datetime.datetime.fromisoformat(value.removesuffix("Z"))
                 assert cell.is_date and abs(cell.value - moment) < datetime.timedelta(seconds=0.001), (name, cell.value, value)

@@ -4,7 +4,6 @@
 
 #include <algorithm>
 
-#include "core/base/contains.h"
 #include "core/commands/set_aside.h"
 #include "core/model/ids.h"
 #include "core/state/kept.h"
@@ -179,7 +178,7 @@ void EffectChecks::told(const std::string& cluster, const reconcile::Observation
     if (replicas > 0 && seen.health.data_nodes() > 1) note({Fact::kLastOfSeveralCopies, copy.node, shard});
   }
   for (const std::string& voter : seen.voting_configuration.value_or(std::vector<std::string>{}))
-    note({contains(seen.nodes, voter) ? Fact::kVotes : Fact::kVoterIsAbsent, voter, {}});
+    note({std::ranges::contains(seen.nodes, voter) ? Fact::kVotes : Fact::kVoterIsAbsent, voter, {}});
 }
 
 bool EffectChecks::was_told(const std::string& cluster, const Report& report, Time decided_at) const {

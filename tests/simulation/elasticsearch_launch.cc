@@ -1,10 +1,10 @@
 #include "tests/simulation/elasticsearch_launch.h"
 
+#include <algorithm>
 #include <charconv>
 #include <optional>
 #include <set>
 
-#include "core/base/contains.h"
 #include "core/state/security.h"
 #include "reconcilers/engines/rest/security.h"
 
@@ -156,7 +156,7 @@ Result<void> read_roles(const Settings& settings, bool is_opensearch, Elasticsea
     return {};
   }
   ESAAS_TRY(const std::string roles, required(settings, "node.roles"));
-  launch.master_eligible = contains(list_of(roles), is_opensearch ? "cluster_manager" : "master");
+  launch.master_eligible = std::ranges::contains(list_of(roles), is_opensearch ? "cluster_manager" : "master");
   launch.holds_data = std::ranges::any_of(list_of(roles), [](const auto& role) { return role.starts_with("data"); });
   return {};
 }

@@ -1,5 +1,5 @@
 # The house rules that a program can check, and the scripts that build and report.
-foreach(name tidy gate unity scratch machine report help progress compile free_port awaits)
+foreach(name tidy gate unity scratch machine report help progress compile free_port)
   esaas_script_test(${name}_test unit ${name}_test.py)
 endforeach()
 esaas_script_test(labels_test unit labels_test.py ${PROJECT_BINARY_DIR})

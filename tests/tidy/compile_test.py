@@ -33,7 +33,7 @@ class PrecompiledHeader(unittest.TestCase):
         with tempfile.TemporaryDirectory() as folder:
             top = Path(folder)
             (top / ".ci").mkdir()
-            compiler = [shutil.copy(SCRIPT, top / ".ci"), "clang++-19", "-Xclang", "-fno-pch-timestamp", "-MD", "-c"]
+            compiler = [shutil.copy(SCRIPT, top / ".ci"), "clang++-22", "-Xclang", "-fno-pch-timestamp", "-MD", "-c"]
             for precompiled, included in (("first_a", "first_b"), ("later_a", "first_b"), ("later_a", "later_b")):
                 for name, text in (("a.h", f"#define A {precompiled}\n"), ("b.h", f"#define B {included}\n"),
                                    ("main.cc", '#include "b.h"\nint A, B;\n')):

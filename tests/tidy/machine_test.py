@@ -49,6 +49,13 @@ class Machine(unittest.TestCase):
             self.refuses(command, "of disk space for the build, and 1024 MiB are free", free_gib=1)
             self.refuses(command, "over 85 % full", free_gib=14)
 
+    def test_each_tool_that_is_too_old_or_missing_is_named(self):
+        fakes = 'g++() { echo "g++ (Debian 12.2.0-14) 12.2.0"; }; python3() { echo Python 3.9.2; }; mvn() { return 127; }; cmake() { echo 10.0.1; }'
+        said = shell(f"{fakes}; (require_toolchain) 2>&1 || echo refused").splitlines()
+        self.assertEqual([line.strip() for line in said if "or later" in line],
+                         ["g++ 16 or later (found: 12.2.0)", "python3 3.15 or later (found: 3.9.2)", "mvn 3.10 or later (found: none)"])
+        self.assertEqual(said[-1], "refused")
+
     def test_a_port_in_use_is_named(self):
         with socket.create_server(("127.0.0.1", 0)) as server:
             port = server.getsockname()[1]

@@ -97,7 +97,7 @@ class Report(unittest.TestCase):
     def test_a_finding_of_a_sanitizer_fails_wherever_it_was(self):
         with tempfile.TemporaryDirectory() as folder:
             faulty = f"{folder}/faulty"
-            subprocess.run(["clang++-19", "-w", "-fsanitize=address,undefined", "-o", faulty, "-xc++", "-"], input=FAULTY.encode(), check=True)
+            subprocess.run(["clang++-22", "-w", "-fsanitize=address,undefined", "-o", faulty, "-xc++", "-"], input=FAULTY.encode(), check=True)
             for script, fault in ((f"! {faulty} 2>/dev/null", "heap-use-after-free"), (f"{faulty} 1 2>/dev/null; true", "shift exponent"),
                                   (first_then(faulty, "true"), "heap-use-after-free"),
                                   (first_then(f"ASAN_OPTIONS= {faulty}", "true"), "heap-use-after-free")):

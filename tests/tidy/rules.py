@@ -131,5 +131,5 @@ DEBIAN_PACKAGES = {
     "prometheus-cpp-core": ["prometheus-cpp-dev"],
     "CLI11": ["libcli11-dev"],
     "tomlplusplus": ["libtomlplusplus-dev"],
-    "Python3": ["python3"],
+    "Python3": [],  # of the toolchain
 }

@@ -10,7 +10,6 @@ from pathlib import Path
 sys.dont_write_bytecode = True
 sys.path.insert(0, str(Path(__file__).parent))
 import rules  # noqa: E402
-from awaits import miscompiled_awaits  # noqa: E402
 
 TOP = Path(__file__).resolve().parents[2]
 
@@ -83,19 +82,6 @@ class HouseRules(unittest.TestCase):
                     problems += [f"{name}:{line_of(text, found.start())}: {found.group(0)}: {why}"
                                  for found in re.finditer(pattern, text)]
         self.refuse(problems)
-
-    def test_no_capturing_lambda_in_a_co_await_expression(self):
-        pattern = re.compile(r"\bco_await\b[^;{}]*\[(?:[&=]|this|\w+\s*(?:=|,|\]))[^\]]*\]?\s*(?:\(|mutable|\{)")
-        problems = []
-        for name in SOURCES:
-            text = without_comments(read(name))
-            problems += [f"{name}:{line_of(text, found.start())}: GCC 12 destroys such captures twice; name the lambda"
-                         for found in pattern.finditer(text)]
-        self.refuse(problems)
-
-    def test_no_braces_or_conditional_in_a_co_await_expression(self):
-        self.refuse([f"{name}:{line}: GCC 12 destroys aggregates and operands of ?: twice here; give them a name first"
-                     for name in SOURCES for line in miscompiled_awaits(without_comments(read(name)))])
 
     def test_sizes_of_files(self):
         problems = []

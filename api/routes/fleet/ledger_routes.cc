@@ -82,8 +82,8 @@ Answer get_ledger(Call& call) {
   auto answer = co_await call.exchange->ask<Ledger>(std::move(start), call.foundation.limits.answer_timeout);
   if (!answer)
     co_return fail(ErrorCode::kDeadlineExceeded, "the platform did not answer in time", "", "answer_timeout");
-  ESAAS_CO_TRY(const auto ledger, std::move(*answer));
-  co_return present(call, ledger, filter, page);
+  if (!*answer) co_return std::unexpected(answer->error());
+  co_return present(call, **answer, filter, page);
 }
 
 }  // namespace esaas::api

@@ -4,7 +4,6 @@
 #include <array>
 
 #include "api/auth/token.h"
-#include "core/base/contains.h"
 #include "core/base/hash.h"
 #include "core/base/redaction.h"
 #include "reconcilers/companions/values.h"
@@ -37,7 +36,9 @@ std::string new_ticket() {
 }  // namespace
 
 void SecretFiles::withhold(model::LaunchSpec& launch, const std::string& base_url, Time now) {
-  const auto is_secret = [](const model::EnvironmentVariable& one) { return contains(kSecretVariables, one.name()); };
+  const auto is_secret = [](const model::EnvironmentVariable& one) {
+    return std::ranges::contains(kSecretVariables, one.name());
+  };
   auto& variables = *launch.mutable_environment();
   std::string script;
   for (const model::EnvironmentVariable& one : variables) {

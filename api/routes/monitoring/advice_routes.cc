@@ -71,7 +71,7 @@ asio::awaitable<Result<Examined>> examine_now(const Call& call, std::shared_ptr<
   if (monitor::Monitor* monitor = call.foundation.monitor) {
     ESAAS_CO_TRY(share, monitor->take_share(cluster->name()));
     std::function<void(monitor::Monitor::Inspected)> start = [&](monitor::Monitor::Inspected answer) {
-      monitor->inspect(cluster, [share, answer = std::move(answer)](Inspected read) { answer(std::move(read)); });
+      monitor->inspect(cluster, [share, answer = std::move(answer)](Inspected&& read) { answer(std::move(read)); });
     };
     bodies = co_await ask_in_share(call.exchange, call.foundation.shares->inspections, std::move(start),
                                    "the cluster was not inspected", engine_timeout(call.exchange->limits));

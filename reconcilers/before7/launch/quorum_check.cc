@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "core/base/contains.h"
 #include "reconcilers/plan/facts/master_count.h"
 
 namespace esaas::reconcile {
@@ -56,7 +55,7 @@ std::optional<Refusal> refuse_launch_under_quorum(const View& view, const Node& 
   const bool is_second = masters.possible <= 1;
   if (auto refusal = is_second ? std::nullopt : refuse_unjoined_masters(masters)) return refusal;
   if (view.fresh() != nullptr && waits_for_quorum_of_two(view, node) &&
-      !contains(view.cluster().exclusions_applied(), node.name())) {
+      !std::ranges::contains(view.cluster().exclusions_applied(), node.name())) {
     return Refusal{"A second master-eligible node is excluded from allocation first, until the quorum is two.", {}};
   }
   if (is_second || masters.in_force_min >= needed) return std::nullopt;

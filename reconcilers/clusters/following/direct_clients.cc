@@ -5,7 +5,6 @@
 
 #include <algorithm>
 
-#include "core/base/contains.h"
 #include "core/model/platforms.h"
 #include "core/model/rule_ids.h"
 #include "core/state/following.h"
@@ -37,7 +36,8 @@ CopyOrder guard_order(const View& view, const state::Operation* operation) {
       is_overridden(view, rule::kDirectClientsAreSeen, "") ||
       (operation != nullptr &&
        std::ranges::count(operation->overrides(), rule::kDirectClientsAreSeen, &state::RuleOverride::rule) != 0);
-  order.guard.was_written_to = contains(view.cluster().following().findings(), std::string(copy::kDirectWritesAreKept));
+  order.guard.was_written_to =
+      std::ranges::contains(view.cluster().following().findings(), std::string(copy::kDirectWritesAreKept));
   order.guard.routines = routines_of_nodes(view.cluster());
   for (const state::Cluster* one : clusters_of_address(view)) state::add_companion_hosts(*one, order.guard.own_hosts);
   return order;

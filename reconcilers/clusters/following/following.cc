@@ -8,7 +8,6 @@
 #include <ranges>
 #include <set>
 
-#include "core/base/contains.h"
 #include "core/commands/copies.h"
 #include "core/events/event.pb.h"
 #include "core/gate/warrants.h"
@@ -166,7 +165,7 @@ class Follower {
       const std::vector<std::string> earlier(next_.findings().begin(), next_.findings().end());
       keep_findings(*report_->result);
       for (const std::string& finding : earlier) {
-        if (finding.starts_with(kBlocks) && !contains(next_.findings(), finding))
+        if (finding.starts_with(kBlocks) && !std::ranges::contains(next_.findings(), finding))
           next_.add_findings("Found earlier: " + finding.substr(kBlocks.size()));
       }
     }
@@ -341,9 +340,9 @@ class Follower {
     const bool is_whole = result->troubles.empty();
     if (!is_whole && request().has_copy() && wants_switch() && !accepts_differences()) return order();
     const std::string note = copy::kDirectWritesAreKept;
-    const bool was_written_to = contains(next_.findings(), note);
+    const bool was_written_to = std::ranges::contains(next_.findings(), note);
     keep_findings(*result);
-    if (was_written_to && !contains(next_.findings(), note)) next_.add_findings(note);
+    if (was_written_to && !std::ranges::contains(next_.findings(), note)) next_.add_findings(note);
     next_.set_source_uuid(result->source_uuid);
     enter(model::COPY_STAGE_FOLLOWING,
           fmt::format("The copy of {1} {2} follows it (documents: {0}).", result->documents, next_.source(),
@@ -361,8 +360,8 @@ class Follower {
   /// A former source is blocked again. Any other follower tells of them once, since such clients may go on for long.
   bool tells_of_direct_writes() {
     const std::string note = is_of_url() ? copy::kDirectWritesAreKeptHere : copy::kDirectWritesAreKept;
-    if (report_ == nullptr || !report_->result || !contains(report_->result->notes, note)) return false;
-    const bool is_told = contains(next_.findings(), note);
+    if (report_ == nullptr || !report_->result || !std::ranges::contains(report_->result->notes, note)) return false;
+    const bool is_told = std::ranges::contains(next_.findings(), note);
     if (!is_told) next_.add_findings(note);
     if (next_.has_lost_writes()) note_blocks(report_->result->writable);
     if (is_told && next_.blocked().empty()) return false;

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "core/base/contains.h"
 #include "core/events/event.pb.h"
 #include "core/state/kept.h"
 #include "reconcilers/nodes/volumes/kept.h"
@@ -46,7 +45,7 @@ void reconcile_kept_indices(const View& view, Draft& draft, const CopyResult* re
   if (const state::Operation* restore = find_restore(view)) reconcile_restore_of_index(view, draft, *restore, result);
   if (result == nullptr) return;
   for (const model::Kept& kept : cluster.kept().items()) {
-    if (!kept.has_volume() && contains(result->kept_gone, kept.index_uuid()))
+    if (!kept.has_volume() && std::ranges::contains(result->kept_gone, kept.index_uuid()))
       draft.act(action::kEndKeeping, kept_ended(kept.name(), "It is deleted."));
   }
   int room = kKeptMax - cluster.kept().items_size();

@@ -2,8 +2,6 @@
 
 #include <algorithm>
 
-#include "core/base/contains.h"
-
 namespace esaas::copy {
 namespace {
 
@@ -36,7 +34,7 @@ std::size_t end_of_object(std::string_view text, std::size_t brace) {
 
 }  // namespace
 
-bool is_one_of(std::string_view word, Words words) { return contains(words, word); }
+bool is_one_of(std::string_view word, Words words) { return std::ranges::contains(words, word); }
 
 Result<Json> parse_json(std::string_view text) {
   boost::json::parse_options options;

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "core/base/contains.h"
 #include "core/model/capabilities.h"
 #include "core/model/index_origin.h"
 #include "core/model/tiers.h"
@@ -220,7 +219,7 @@ Object Translation::settings(const Json& flat) const {
   }
   // Only onto nodes that are there: the index would never be assigned.
   const std::string tier = tier_of(flat);
-  if (contains(tiers, tier)) {
+  if (std::ranges::contains(tiers, tier)) {
     const auto [filter, value] = model::filter_for_tier(tier, to);
     result["routing.allocation." + std::string(filter)] = value;
   }

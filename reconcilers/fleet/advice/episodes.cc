@@ -2,8 +2,6 @@
 
 #include <algorithm>
 
-#include "core/base/contains.h"
-
 namespace esaas::advice {
 
 bool Episode::is_false_alarm() const {
@@ -22,7 +20,7 @@ void Episodes::add(Time at, const Report& report) {
     open_[key] = {position, at};
   }
   for (const auto& [key, open] : before) {
-    if (contains(report.not_judged, key.first)) {
+    if (std::ranges::contains(report.not_judged, key.first)) {
       open_[key] = open;
       continue;
     }

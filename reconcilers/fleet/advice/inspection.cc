@@ -6,7 +6,6 @@
 #include <array>
 #include <optional>
 
-#include "core/base/contains.h"
 #include "core/base/json_reading.h"
 #include "core/model/capabilities.h"
 #include "core/model/index_origin.h"
@@ -104,7 +103,8 @@ void note_removed_analysis(const std::string& key, const std::string& value, Ind
   constexpr std::array<std::string_view, 4> kRemoved{"nGram", "edgeNGram", "delimited_payload_filter",
                                                      "standard_html_strip"};
   for (const std::string_view name : split_list(value)) {
-    if (contains(kRemoved, name) || (is_chain && name == "standard")) index.traits.emplace("removed_analysis", name);
+    if (std::ranges::contains(kRemoved, name) || (is_chain && name == "standard"))
+      index.traits.emplace("removed_analysis", name);
   }
 }
 

@@ -4,7 +4,6 @@
 
 #include <algorithm>
 
-#include "core/base/contains.h"
 #include "core/base/text.h"
 #include "core/commands/campaigns.h"
 #include "core/commands/corrections.h"
@@ -248,7 +247,8 @@ void review_wave(Review& review) {
 void pause_for_refused_canaries(const Campaign& campaign, Plan& plan) {
   for (const event::Event& event : plan.events) {
     const event::CampaignStepChanged& step = event.campaign_step_changed();
-    if (step.status() != model::STEP_STATUS_REFUSED || !contains(campaign.plan().waves().canaries(), step.target()))
+    if (step.status() != model::STEP_STATUS_REFUSED ||
+        !std::ranges::contains(campaign.plan().waves().canaries(), step.target()))
       continue;
     const std::string why = "Cluster " + step.target() + " was not changed: " + step.why();
     return pause_first(campaign, why, plan.events);

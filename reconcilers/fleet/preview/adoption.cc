@@ -8,7 +8,6 @@
 #include <map>
 #include <set>
 
-#include "core/base/contains.h"
 #include "core/base/json_reading.h"
 #include "core/base/text.h"
 #include "core/commands/outside.h"
@@ -158,7 +157,7 @@ class Proposer {
       obstacle("Node {} has no node.name of its own: set one, and restart it.", to_valid_utf8(info.name));
     if (std::ranges::equal_range(result_.nodes, info.name, {}, &NodeInfo::name).size() > 1)
       obstacle("Several nodes are called {}: give each a node.name of its own.", to_valid_utf8(info.name));
-    if (contains(answers_.silent_nodes, info.name)) {
+    if (std::ranges::contains(answers_.silent_nodes, info.name)) {
       obstacle(
           "Node {} does not answer at {}:{}. Open the network to it, and check that its certificate names that "
           "address.",
@@ -312,7 +311,7 @@ class Proposer {
   template <typename... Values>
   void obstacle(fmt::format_string<Values...> text, Values&&... values) {
     std::string sentence = fmt::format(text, std::forward<Values>(values)...);
-    if (!contains(result_.obstacles, sentence)) result_.obstacles.push_back(std::move(sentence));
+    if (!std::ranges::contains(result_.obstacles, sentence)) result_.obstacles.push_back(std::move(sentence));
   }
   template <typename... Values>
   void change(fmt::format_string<Values...> text, Values&&... values) {

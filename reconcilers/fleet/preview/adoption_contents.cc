@@ -7,7 +7,6 @@
 #include <boost/json/parse.hpp>
 #include <ranges>
 
-#include "core/base/contains.h"
 #include "core/base/json_reading.h"
 #include "core/base/text.h"
 #include "core/model/capabilities.h"
@@ -39,7 +38,7 @@ struct Needs {
     if (!key.contains("routing.allocation.require.") && !key.contains("routing.allocation.include.")) return;
     const std::string_view attribute = std::string_view(key).substr(key.rfind('.') + 1);
     constexpr std::array<std::string_view, 6> kIdentities{"_name", "_id", "_ip", "_host", "_host_ip", "_publish_ip"};
-    if (contains(kIdentities, attribute)) pinned.insert(owner);
+    if (std::ranges::contains(kIdentities, attribute)) pinned.insert(owner);
     if (attribute == "zone") zoned.insert(owner);
   }
 };

@@ -4,7 +4,6 @@
 
 #include <algorithm>
 
-#include "core/base/contains.h"
 #include "core/gate/node_steps.h"
 #include "core/model/health.h"
 #include "core/state/transfers.h"
@@ -110,7 +109,7 @@ class AgentPreviewer {
     std::uint64_t lost = 0;
     std::vector<const state::Node*> others;
     for (const state::Node& node : cluster_.nodes()) {
-      const bool is_lost = contains(work_.nodes, node.name());
+      const bool is_lost = std::ranges::contains(work_.nodes, node.name());
       if (is_lost && gate::loses_metadata(cluster_, node)) {
         tell("Without this master, the cluster forgets its indices and which shard copies are current.");
         impact_.doubt_deletions();
@@ -147,7 +146,7 @@ class AgentPreviewer {
     std::map<ShardKey, bool> survives;
     for (const ShardCopy& copy : seen_->shards) {
       const bool has_the_data = is_in_sync(copy) || (copy.primary && !copy.node.empty());
-      survives[key_of(copy)] |= has_the_data && !contains(work_.nodes, copy.node);
+      survives[key_of(copy)] |= has_the_data && !std::ranges::contains(work_.nodes, copy.node);
     }
     std::vector<std::string> indices;
     for (const auto& [key, is_left] : survives) {

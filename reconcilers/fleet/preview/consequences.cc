@@ -33,7 +33,7 @@ namespace {
 
 using Sentences = std::vector<std::string>;
 
-/// Not by an initializer list: GCC 12 sees memory overrun in one that is not.
+/// Takes strings and views alike, which an initializer list would not.
 template <typename... Texts>
 Sentences told(const Texts&... texts) {
   Sentences sentences;

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "core/base/contains.h"
 #include "core/commands/begin.h"
 #include "core/commands/campaign_targets.h"
 #include "core/commands/second_chance.h"
@@ -137,7 +136,8 @@ std::set<std::string> nodes_with_single_copies(const state::Cluster& cluster, co
   // A node that has yet to join may get any shard.
   for (const state::Node& node : cluster.nodes()) {
     const model::NodeGroup* group = state::find_group(cluster.spec(), node.group());
-    if (group != nullptr && state::holds_data(*group) && !contains(seen->nodes, node.name())) names.insert(node.name());
+    if (group != nullptr && state::holds_data(*group) && !std::ranges::contains(seen->nodes, node.name()))
+      names.insert(node.name());
   }
   return names;
 }

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "core/base/contains.h"
 #include "core/model/capabilities.h"
 #include "core/state/addresses.h"
 #include "core/state/fleet_state.h"
@@ -32,7 +31,8 @@ bool has_one_that(const std::vector<Course::Member>& members, GroupTest passes) 
 bool restarts_a_voter(const Course& course, const Observation* seen) {
   return std::ranges::any_of(course.restarted, [&](const Course::Member& one) {
     return state::is_master_eligible(*one.group) &&
-           (seen == nullptr || !seen->voting_configuration || contains(*seen->voting_configuration, one.node->name()));
+           (seen == nullptr || !seen->voting_configuration ||
+            std::ranges::contains(*seen->voting_configuration, one.node->name()));
   });
 }
 

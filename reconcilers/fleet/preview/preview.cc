@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <ranges>
 
-#include "core/base/contains.h"
 #include "core/model/constraint_pattern.h"
 #include "core/model/engine.h"
 #include "core/model/request.h"
@@ -45,7 +44,7 @@ state::Cluster cluster_met_by(const model::Request& request, const Circumstances
 std::optional<Observation> seen_with_newcomers(const state::Cluster& cluster, const Observation& seen) {
   std::optional<Observation> later;
   for (const state::Node& node : cluster.nodes()) {
-    if (node.ever_joined() || contains(seen.nodes, node.name())) continue;
+    if (node.ever_joined() || std::ranges::contains(seen.nodes, node.name())) continue;
     if (!later) later = seen;
     later->nodes.push_back(node.name());
     NodeInfo& info = later->node_infos.emplace_back();
@@ -200,7 +199,8 @@ class Previewer {
       would_fail(missing);
     // An open operation may be about to register it.
     const std::string& repository = repository_named_by(request_);
-    if (!repository.empty() && before_.side_operations().empty() && !contains(given_.seen->repositories, repository))
+    if (!repository.empty() && before_.side_operations().empty() &&
+        !std::ranges::contains(given_.seen->repositories, repository))
       would_fail("It would fail, because the cluster has no repository " + repository + ".");
   }
 
@@ -322,7 +322,7 @@ Preview as_one(std::vector<Preview> steps) {
   for (Preview& step : steps | std::views::drop(1)) {
     all.impact.add(step.impact);
     for (std::string& sentence : step.sentences) {
-      if (!contains(all.sentences, sentence)) all.sentences.push_back(std::move(sentence));
+      if (!std::ranges::contains(all.sentences, sentence)) all.sentences.push_back(std::move(sentence));
     }
     std::ranges::move(step.obstacles, std::back_inserter(all.obstacles));
     all.nodes = {all.nodes.restarted + step.nodes.restarted, all.nodes.added + step.nodes.added,

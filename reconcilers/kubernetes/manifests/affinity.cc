@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <boost/json/array.hpp>
 
-#include "core/base/contains.h"
 #include "core/base/json_reading.h"
 #include "core/base/text.h"
 #include "core/model/constraint_pattern.h"
@@ -281,7 +280,8 @@ bool is_eligible(const Options& options, std::string_view tenant, const Machine&
     const auto names_it = [&](const json::value& one) {
       return string_at(one, {"key"}).empty() || string_at(one, {"key"}) == key;
     };
-    return contains(options.tolerations, key) || std::ranges::any_of(array_at(pod, {"spec", "tolerations"}), names_it);
+    return std::ranges::contains(options.tolerations, key) ||
+           std::ranges::any_of(array_at(pod, {"spec", "tolerations"}), names_it);
   };
   Labels wanted = options.node_selector;
   for (const auto& [label, value] : object_at(pod, {"spec", "nodeSelector"})) {

@@ -5,7 +5,6 @@
 #include <boost/json/serialize.hpp>
 #include <map>
 
-#include "core/base/contains.h"
 #include "core/base/json_reading.h"
 #include "core/model/platforms.h"
 
@@ -54,7 +53,7 @@ Result<void> check_spec(const json::value& spec, std::string_view part, const st
   for (const auto& [key, value] : spec.get_object()) {
     const bool is_our_list = key == "containers" || key == "volumes" || key == "volumeMounts" || key == "tolerations";
     if (is_our_list && !value.is_array()) return wrong_at(path + "." + std::string(key), "must be a list");
-    if (contains(kOwnMembers.at(part), std::string_view(key)))
+    if (std::ranges::contains(kOwnMembers.at(part), std::string_view(key)))
       return wrong_at(path + "." + std::string(key), "is set by the controller");
   }
   return {};

@@ -1,6 +1,7 @@
 #pragma once
 // Store: the objects of one kind as the API server last told them, by name and by the place that they belong to.
 
+#include <algorithm>
 #include <functional>
 #include <map>
 #include <set>
@@ -9,7 +10,6 @@
 #include <utility>
 #include <vector>
 
-#include "core/base/contains.h"
 #include "reconcilers/kubernetes/objects/objects.h"
 
 namespace esaas::kubernetes {
@@ -96,7 +96,7 @@ class Store final : public AnyStore {
   Object parsed(const boost::json::value& object) const {
     Object one;
     one.meta = meta_of(object);
-    one.meta.is_inherited = contains(proprietor_.taken_over, one.meta.installation);
+    one.meta.is_inherited = std::ranges::contains(proprietor_.taken_over, one.meta.installation);
     if (one.meta.is_inherited) one.meta.installation = proprietor_.installation;
     if (!proprietor_.has(one.meta)) one.meta.place.clear();
     read_object(object, one);

@@ -145,7 +145,8 @@ void Vetting::ask(Questions questions, Refusals refusals, std::function<void(Ref
   Call call = std::move(questions.back().call);
   link_.send(std::move(call), [this, questions = std::move(questions), refusals = std::move(refusals),
                                answer = std::move(answer)](const Reply& reply, Time) mutable {
-    if (std::string refusal = questions.back().judge(reply); !refusal.empty() && !contains(refusals, refusal))
+    if (std::string refusal = questions.back().judge(reply);
+        !refusal.empty() && !std::ranges::contains(refusals, refusal))
       refusals.push_back(std::move(refusal));
     questions.pop_back();
     if (reply.status == 0) questions.clear();  // each would wait as long
@@ -195,7 +196,7 @@ void Vetting::survey_after(const std::string& name, Refusals found) {
     return ask(std::move(questions), {},
                [this, name = cluster.name(), found = std::move(found)](const Refusals& own) mutable {
                  for (const std::string& one : own) {
-                   if (!contains(found, one)) found.push_back(fmt::format("Cluster {}: {}", name, one));
+                   if (!std::ranges::contains(found, one)) found.push_back(fmt::format("Cluster {}: {}", name, one));
                  }
                  survey_after(name, std::move(found));
                });

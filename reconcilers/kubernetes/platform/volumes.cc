@@ -1,8 +1,9 @@
 #include "reconcilers/kubernetes/platform/volumes.h"
 
+#include <algorithm>
+
 #include <boost/json/serialize.hpp>
 
-#include "core/base/contains.h"
 #include "core/base/json_reading.h"
 
 namespace esaas::kubernetes {
@@ -52,7 +53,7 @@ void retain_controller_volumes(const Options& options, const Cache& cache, Write
   if (options.controller_claims.empty()) return;
   for (const auto& [key, volume] : cache.volumes.all()) {
     if (volume.policy == kRetain || volume.claim_space != options.controller_namespace ||
-        !contains(options.controller_claims, volume.claim_name))
+        !std::ranges::contains(options.controller_claims, volume.claim_name))
       continue;
     writes.patch({}, Kind::kVolume, volume.meta, {{"spec", json::object{{"persistentVolumeReclaimPolicy", kRetain}}}});
   }

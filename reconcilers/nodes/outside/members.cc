@@ -6,7 +6,6 @@
 #include <array>
 #include <charconv>
 
-#include "core/base/contains.h"
 #include "core/commands/outside.h"
 #include "core/events/event.pb.h"
 #include "core/model/capabilities.h"
@@ -25,7 +24,8 @@ bool is_built_in(std::string_view key) {
                                                   "client",         "zone",
                                                   "tier",           "max_local_storage_nodes",
                                                   "transform.node", "shard_indexing_pressure_enabled"};
-  return contains(kKeys, key) || key.starts_with("ml.") || key.starts_with("xpack.") || key.starts_with("transform.");
+  return std::ranges::contains(kKeys, key) || key.starts_with("ml.") || key.starts_with("xpack.") ||
+         key.starts_with("transform.");
 }
 
 /// Of those with its roles, the one that shares most of its attributes.

@@ -5,7 +5,6 @@
 #include <algorithm>
 #include <set>
 
-#include "core/base/contains.h"
 #include "core/events/event.pb.h"
 #include "core/model/capabilities.h"
 #include "core/state/outside.h"
@@ -100,11 +99,11 @@ bool is_needed(const View& view, const std::string& former) {
 
 model::OldNodeStatus status_of(const View& view, const state::FormerNode& former) {
   const Observation& seen = *view.fresh();
-  if (contains(seen.nodes, former.name())) {
+  if (std::ranges::contains(seen.nodes, former.name())) {
     return former.is_master() || is_needed(view, former.name()) ? model::OLD_NODE_STATUS_RETURNED
                                                                 : model::OLD_NODE_STATUS_SAFE_TO_STOP;
   }
-  if (contains(seen.answering_masters, former.name())) return model::OLD_NODE_STATUS_RETURNED;
+  if (std::ranges::contains(seen.answering_masters, former.name())) return model::OLD_NODE_STATUS_RETURNED;
   const bool was_asked = std::ranges::count(seen.asked.former_masters, former.name(), &NodeAddress::name) > 0;
   return former.is_master() && !was_asked ? former.status() : model::OLD_NODE_STATUS_GONE;
 }

@@ -196,7 +196,7 @@ Outcome outcome_of(const Node& node) {
   const state::Task& task = node.task();
   if (task.state() == model::TASK_STATE_FINISHED) return {event::REHEARSAL_OUTCOME_PASSED, {}};
   const std::string why = !node.failure().why().empty() ? node.failure().why()
-                          : !task.message().empty()     ? task.message()
+                          : !task.message().empty() ? task.message()
                                                     : "its task ended as " + std::string(model::name_of(task.state()));
   const bool is_its_own = task.state() == model::TASK_STATE_FAILED && !task.kill_intended() &&
                           !is_of_the_throwaway(node) && !lacked_containerizer(task) && !lacked_host_folder(task);

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "core/base/contains.h"
 #include "core/events/event.pb.h"
 #include "reconcilers/plan/facts/votes.h"
 
@@ -79,7 +78,7 @@ bool needs_no_stored_quorum(const View& view) {
 }
 
 bool waits_for_quorum_of_two(const View& view, const Node& node) {
-  if (node.ever_joined() && !contains(view.cluster().exclusions_intended(), node.name())) return false;
+  if (node.ever_joined() && !std::ranges::contains(view.cluster().exclusions_intended(), node.name())) return false;
   if (node.removing() || !view.is_master_eligible(node) || !view.holds_data(node)) return false;
   if (view.cluster().minimum_master_nodes_applied() == 0 && !view.cluster().bootstrapped()) return false;
   if (keeps_voting_configuration(view)) return false;

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "core/base/contains.h"
 #include "core/events/event.pb.h"
 #include "core/model/capabilities.h"
 #include "core/state/launch_inputs.h"
@@ -56,7 +55,7 @@ VoteCount count_votes(const View& view, const Node& node) {
   const std::vector<std::string>* voters = voters_of(view);
   for (const Node& other : view.cluster().nodes()) {
     if (!is_other(other)) continue;
-    if (voters != nullptr && !contains(*voters, other.name())) continue;
+    if (voters != nullptr && !std::ranges::contains(*voters, other.name())) continue;
     ++count.others;
   }
   if (voters != nullptr) {
@@ -71,11 +70,12 @@ bool may_have_vote(const View& view, const Node& node) {
   if (!keeps_voting_configuration(view) || !view.is_master_eligible(node)) return false;
   if (is_led_by_an_older_master(view)) return false;
   const std::vector<std::string>* voters = voters_of(view);
-  if (voters == nullptr || contains(*voters, node.name())) return true;
+  if (voters == nullptr || std::ranges::contains(*voters, node.name())) return true;
   if (!node.removing() || !is_joined(node)) return false;
   const auto& excluded = view.cluster().voting_exclusions_applied();
   // A request that clears the list may have taken effect without an answer.
-  const bool is_excluded = contains(excluded, node.name()) && !view.cluster().voting_exclusions_intended().empty();
+  const bool is_excluded =
+      std::ranges::contains(excluded, node.name()) && !view.cluster().voting_exclusions_intended().empty();
   return !is_excluded && std::ranges::none_of(excluded, is_id);
 }
 

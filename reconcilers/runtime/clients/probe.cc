@@ -25,7 +25,6 @@ asio::awaitable<Result<void>> ask(asio::io_context& context, http_client::Peer p
   const auto opened = co_await connection.open(std::move(peer));
   if (!opened) co_return fail(opened.error().code(), "Its port accepts no connection.");
   if (check.type == model::HealthCheck::Type::kTcp) co_return Result<void>{};
-  // By a name of its own: GCC 12 destroys a braced temporary within co_await twice.
   http_client::Request request{"GET", check.path, {}, {}};
   const auto answer = co_await connection.exchange(std::move(request), kBodyBytesMax);
   if (!answer) co_return fail(answer.error().code(), "GET " + check.path + " gets no answer.");

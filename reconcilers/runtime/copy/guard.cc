@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "core/base/contains.h"
 #include "reconcilers/engines/rest/http_clients.h"
 #include "reconcilers/runtime/copy/definitions.h"
 #include "reconcilers/runtime/copy/inventory.h"
@@ -71,7 +70,8 @@ Result<reconcile::CopyResult> Guard::run(const Side& former, const std::vector<s
   ESAAS_TRY(const auto writable, writable_indices(former));
   // The log has to list an index before it is blocked.
   std::vector<std::string> listed;
-  for (const std::string& name : writable) (contains(blocked, name) ? listed : result.writable).push_back(name);
+  for (const std::string& name : writable)
+    (std::ranges::contains(blocked, name) ? listed : result.writable).push_back(name);
   if (!listed.empty()) ESAAS_CHECK(block_writes(former, listed));
   return result;
 }

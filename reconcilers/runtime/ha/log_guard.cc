@@ -1,9 +1,9 @@
 #include "reconcilers/runtime/ha/log_guard.h"
 
+#include <algorithm>
 #include <tuple>
 #include <utility>
 
-#include "core/base/contains.h"
 #include "reconcilers/runtime/ha/losses.h"
 #include "reconcilers/runtime/ha/patience.h"
 #include "reconcilers/runtime/ha/steady_time.h"
@@ -64,7 +64,7 @@ loop::LossJudge::Verdict LogGuard::look(const TopicCopy& copy, bool leads) {
   });
   tell_proof();
   const bool is_being_refilled = gate.state() == Gate::REFILLING && gate.refill().refusal().empty();
-  if (is_being_refilled && contains(gate.refill().helpers(), config_.name)) give_back_secrets();
+  if (is_being_refilled && std::ranges::contains(gate.refill().helpers(), config_.name)) give_back_secrets();
   return verdict;
 }
 

@@ -112,9 +112,10 @@ void LiveReads::read_searches(const state::FleetState& fleet, const std::string&
   }
   auto share = sample_reads_of_each_.take(name);
   if (!share) return answer(std::unexpected(share.error()));
-  proxies_.collect_searches(
-      std::move(proxies), {},
-      [share = std::move(*share), answer = std::move(answer)](auto given) { answer(std::move(given)); });
+  proxies_.collect_searches(std::move(proxies), {},
+                            [share = std::move(*share), answer = std::move(answer)](Result<haproxy::Searches>&& given) {
+                              answer(std::move(given));
+                            });
 }
 
 void LiveReads::propose_adoption(const state::FleetState& fleet, const std::string& url, const std::string& tenant,

@@ -33,7 +33,7 @@ Result<std::string> run(const std::string& command) {
   while (const std::size_t size = std::fread(buffer.data(), 1, buffer.size(), pipe)) output.append(buffer.data(), size);
   const int status = ::pclose(pipe);
   if (WIFEXITED(status) && WEXITSTATUS(status) == 77) {  // only .ci/fetch-java skips
-    return fail(ErrorCode::kNotFound, "this engine needs Java 21: set ESAAS_NEW_JAVA_HOME, or install micromamba");
+    return fail(ErrorCode::kNotFound, "this engine needs Java 17: set ESAAS_JAVA_HOME");
   }
   if (status != 0) return fail(ErrorCode::kUnavailable, command + " failed");
   while (!output.empty() && output.back() == '\n') output.pop_back();

@@ -58,7 +58,7 @@ class KubernetesLab:
             libraries = f"{policies}/usr/lib/x86_64-linux-gnu"
             self.environment |= {"LD_LIBRARY_PATH": libraries, "XTABLES_LIBDIR": f"{libraries}/xtables"}
         self.authority, self.kubeconfig = self.root / "ca.crt", self.root / "admin.conf"
-        self._signer = self._certificate("signer", "/CN=lab")
+        self._signer = self._certificate("signer", "/CN=lab", "-addext", "keyUsage=keyCertSign")
         subprocess.run(["openssl", "x509", "-in", self._signer, "-out", self.authority], check=True)
         self.api = Api(ADDRESS, PORT, self.authority, self.identity("admin", "/O=system:masters/CN=admin", ADDRESS))
         self.volumes = self.root / "volumes"

@@ -142,8 +142,8 @@ void ControllerFixture::offer_reserved(const std::string& id, const std::string&
 
 void ControllerFixture::place_search() {
   subscribe();
-  submit(command::CreateTenant{"shop"});
-  submit(create("search"));
+  EXPECT_TRUE(submit(command::CreateTenant{"shop"}));
+  EXPECT_TRUE(submit(create("search")));
   offer("o1");
   for (const auto& operation : {search_node().reserve_operation(), search_node().create_operation()}) {
     Event event;

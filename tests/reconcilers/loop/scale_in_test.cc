@@ -12,7 +12,7 @@ class ScaleInTest : public ControllerFixture {
  protected:
   ScaleInTest() {
     subscribe();
-    submit(command::CreateTenant{"shop"});
+    EXPECT_TRUE(submit(command::CreateTenant{"shop"}));
     Submission tiered = create("search");
     auto& spec = *std::get<command::SubmitOperation>(tiered.command).request.mutable_create()->mutable_spec();
     resources_ = spec.node_groups(0).resources();

@@ -43,9 +43,9 @@ reconcile::Plan throws_for_search_at_first(const reconcile::Input& input) {
 class SetAsideTest : public ControllerFixture {
  protected:
   SetAsideTest() {
-    submit(command::CreateTenant{"shop"});
-    submit(create("search"));
-    submit(create("other"));
+    EXPECT_TRUE(submit(command::CreateTenant{"shop"}));
+    EXPECT_TRUE(submit(create("search")));
+    EXPECT_TRUE(submit(create("other")));
   }
 
   void start_anew() {

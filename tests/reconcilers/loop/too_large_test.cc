@@ -13,7 +13,7 @@ class TooLargeTest : public ControllerFixture {
   /// The node wants 8 GiB of memory, and has seen an offer of 4 GiB.
   TooLargeTest() {
     subscribe();
-    submit(command::CreateTenant{"shop"});
+    EXPECT_TRUE(submit(command::CreateTenant{"shop"}));
     Submission large = create("search");
     auto& spec = *std::get<command::SubmitOperation>(large.command).request.mutable_create()->mutable_spec();
     spec.mutable_node_groups(0)->mutable_resources()->set_mem_mib(8192);

@@ -14,7 +14,7 @@ class TransientPlacesTest : public ControllerFixture {
   /// "search" with a node of data on agent-1, and a preemptible one that waits for an offer.
   void begin_search() {
     subscribe();
-    submit(command::CreateTenant{"shop"});
+    EXPECT_TRUE(submit(command::CreateTenant{"shop"}));
     Submission submission = create("search");
     auto& group = *std::get<command::SubmitOperation>(submission.command)
                        .request.mutable_create()

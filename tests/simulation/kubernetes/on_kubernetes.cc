@@ -4,7 +4,6 @@
 
 #include <algorithm>
 
-#include "core/base/contains.h"
 #include "core/base/json_reading.h"
 #include "core/model/rule_ids.h"
 #include "core/state/isolation.h"
@@ -282,7 +281,7 @@ void OnKubernetes::check_cluster_services() {
     const state::Cluster* target =
         fleet().find_cluster(string_at(service, {"spec", "selector", kubernetes::kClusterLabel}));
     if (target == nullptr || !json_at(service, {"spec", "selector", "app"}).is_null() ||
-        !contains(state::services_wanted_by(*target, kName), string_at(service, {"metadata", "name"})))
+        !std::ranges::contains(state::services_wanted_by(*target, kName), string_at(service, {"metadata", "name"})))
       journal_.violate(path + " leads to no cluster that wants it");
   }
 }

@@ -53,7 +53,11 @@ function Field({ label, hint, name, children }: Labelled & { children: (attribut
   );
 }
 
-type InputProps = Labelled & Binding & Omit<InputHTMLAttributes<HTMLInputElement>, keyof (Labelled & Binding)>;
+// Preact has a set of attributes for each type of input, and Omit by itself would merge them.
+type Native<Attributes = InputHTMLAttributes> = Attributes extends unknown
+  ? Omit<Attributes, keyof (Labelled & Binding)>
+  : never;
+type InputProps = Labelled & Binding & Native;
 
 export function Input({ label, hint, name, onValue, ...rest }: InputProps) {
   return (
@@ -71,7 +75,7 @@ export function Input({ label, hint, name, onValue, ...rest }: InputProps) {
   );
 }
 
-export const NumberInput = (props: InputProps) => <Input type="number" min={0} {...props} />;
+export const NumberInput = (props: Omit<InputProps, "type" | "role">) => <Input type="number" min={0} {...props} />;
 
 export function TextArea({ value, onValue, ...labelled }: Labelled & Binding) {
   return (

@@ -28,7 +28,7 @@ function useForecast<R extends StartRoute>({ route, params, body }: Start<R>, em
   const [state, setState] = useState<{ key?: string; pending?: boolean; preview?: CampaignPreview; error?: ApiError }>(
     {},
   );
-  const asking = useRef<AbortController>();
+  const asking = useRef<AbortController>(null);
   useEffect(() => () => asking.current?.abort(), []);
   const ask = async () => {
     if (!body) return;

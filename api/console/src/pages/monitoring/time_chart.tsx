@@ -77,7 +77,7 @@ interface Props {
 
 function Plot({ times, series, unit, onPoint }: Props & { unit: Series["unit"]; onPoint: (at?: number) => void }) {
   const host = useRef<HTMLDivElement>(null);
-  const chart = useRef<uPlot>();
+  const chart = useRef<uPlot>(null);
   const data: uPlot.AlignedData = [times, ...series.map(({ values }) => values)];
   useLayoutEffect(() => {
     const element = host.current!;
