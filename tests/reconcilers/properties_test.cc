@@ -335,6 +335,14 @@ TEST(ReconcilerProperties, ASuspendDoesNotWaitForAMasterThatLacksTheVoteOfOneTha
   EXPECT_EQ(world.joined().size(), 3U) << world.show();
 }
 
+TEST(ReconcilerProperties, ADrainedNodeThatGetsReplicasWithoutRoomSaysSo) {
+  using enum Act;
+  World world(10);
+  world.create({World::group("front", 2, {model::NODE_ROLE_COORDINATING}), World::group("data", 3)});
+  live(world, {{kResize, 3}, {kScale, 9}, {kWait, 6}, {kScale, 0}, {kWait, 8}, {kIndex, 7}, {kFail, 3}});
+  EXPECT_EQ(world.joined().size(), 3U) << world.show();
+}
+
 TEST(ReconcilerProperties, MastersCannotSplitWhenAClusterGrowsBeforeItWasSeen) {
   using enum Act;
   for (const std::uint32_t count : {4U, 5U, 7U}) {

@@ -111,7 +111,7 @@ INSTANTIATE_TEST_SUITE_P(
                  add_copy(scene, "wide", node == std::string_view("data-0"), ShardState::kStarted, node);
                }
              },
-             rule::kTooFewNodesForReplicas, rule::kDrainWaitsForShards},
+             rule::kTooFewNodesForReplicas, rule::kTooFewNodesForReplicas},
         Case{"a_node_that_would_have_room_is_away",
              [](Scene& scene) {
                std::erase(scene.observation.nodes, "data-2");
@@ -119,7 +119,7 @@ INSTANTIATE_TEST_SUITE_P(
                  add_copy(scene, "wide", node == std::string_view("data-0"), ShardState::kStarted, node);
                }
              },
-             rule::kTooFewNodesForReplicas, rule::kDrainWaitsForShards},
+             rule::kTooFewNodesForReplicas, rule::kTooFewNodesForReplicas},
         Case{"another_is_being_stopped",
              [](Scene& scene) { scene.node("data-2").mutable_task()->set_kill_intended(true); }, "",
              rule::kOneNodeAtATime},

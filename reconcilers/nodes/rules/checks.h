@@ -13,7 +13,7 @@ Check within_budget, none_is_starting, none_is_stopping;
 // leave_checks.cc
 Check health_known, health_known_without, not_red;
 Check no_closed_indices, room_for_all_copies, room_for_more, room_on_disks;
-Check no_copy_left, not_the_last_copy, other_copies_answer;
+Check room_for_copies_left, no_copy_left, not_the_last_copy, other_copies_answer;
 Check quorum_stays, not_about_to_vote, vote_is_handed_over, masters_have_joined;
 
 // restart_checks.cc

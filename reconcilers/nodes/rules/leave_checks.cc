@@ -79,6 +79,12 @@ std::optional<Refusal> room_on_disks(const View& view, const Node& node) {
   return refuse_drain_without_disk(view.cluster(), *view.fresh(), std::array{&node});
 }
 
+/// A drained node that starts again for its vote can get shards before it is excluded again.
+std::optional<Refusal> room_for_copies_left(const View& view, const Node& node) {
+  if (node.drain() != state::DRAIN_STATUS_FINISHED || copies_to_move(view, node) == 0) return std::nullopt;
+  return room_for_all_copies(view, node);
+}
+
 std::optional<Refusal> no_copy_left(const View& view, const Node& node) {
   if (!view.holds_data(node)) return std::nullopt;
   if (copies_to_move(view, node) > 0) return refuse_while_moving(view, node);

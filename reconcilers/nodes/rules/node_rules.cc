@@ -52,6 +52,7 @@ constexpr auto kTable = [] {
       {{rule::kTooFewNodesForReplicas, kNeedsRoom, room_for_more}, at(kExclusion)},
       {{rule::kTooLittleDiskForShards, "Disks that fill up stop every index on them.", room_on_disks}, at(kExclusion)},
       {{rule::kKeepsLastStartedCopy, kNeedsCopy, not_the_last_copy}, at(kLeave)},
+      {{rule::kTooFewNodesForReplicas, kNeedsRoom, room_for_copies_left}, at(kLeave)},
       {{rule::kDrainWaitsForShards, "A node leaves only when it is empty.", no_copy_left}, at(kLeave)},
       {{rule::kHealthUnknown, kNeedsAnswer, other_copies_answer}, at(kLeave)},
 
