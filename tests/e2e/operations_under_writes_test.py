@@ -3,12 +3,11 @@ with three kills in its middle: of the node in step, of the controller, and of a
 With names of operations only those.
 """
 
-import contextlib
 import hashlib
 import sys
 
 from documents import KeptAlive, ask
-from engines import CURRENT, OLD, ROLL_REPLICAS_BACK, named
+from engines import CURRENT, OLD, named
 from installation import Installation
 from plugin_archives import plugin_of
 from under_writes import ANOTHER, CONTROLLER, IN_STEP, ONE_REPLICA, TWO, TWO_REPLICAS, UnderWrites
@@ -27,19 +26,8 @@ class OperationsUnderWrites(UnderWrites):
         self.rolling("restart", "restart", self.name)
         assert "restart" in self.esaas.run("audit").stdout
 
-    @contextlib.contextmanager
-    def no_stale_reads(self):
-        """As api/manual/engines.md advises: the last of three nodes may hold a replica that was rolled back."""
-        key = ROLL_REPLICAS_BACK.get(self.esaas.version)
-        if key:
-            ask(self.known[0], "/_cluster/settings", {"persistent": {key: "all"}}, "PUT", 60)
-        yield
-        if key:
-            ask(self.known[0], "/_cluster/settings", {"persistent": {key: None}}, "PUT", 60)
-
     def configure(self):
-        with self.no_stale_reads():
-            self.rolling("configure", "configure", self.name, f"{SETTING}=30%", last=TWO)
+        self.rolling("configure", "configure", self.name, f"{SETTING}=30%", last=TWO)
         nodes = ask(self.known[0], "/_nodes/settings?flat_settings=true", timeout=20)["nodes"].values()
         assert [node["settings"].get(SETTING) for node in nodes] == ["30%"] * 3, nodes
 

@@ -8,7 +8,7 @@ volumes. Nothing of what was set for an operation may be left behind. Ends with 
 import contextlib
 
 from documents import HealthWatch, Reader, Writer, ask
-from engines import LOSE_PRIMARY_TERMS
+from engines import LOSE_PRIMARY_TERMS, ROLL_REPLICAS_BACK
 from killing import Killing
 from write_counts import WriteCounts
 
@@ -102,15 +102,30 @@ class UnderWrites(Killing):
         if last == ANOTHER:
             self.started(third, than=before[third])
             self.listed(3)
+        else:
+            self.block_without_master("all", through=killed)
         self.kill_process(crashed)
         if any(version in LOSE_PRIMARY_TERMS for version in (self.esaas.version, *words)):  # an upgrade names its target
             self.reopen_stuck_primaries(operation, since=refused)
         self.finish(operation)
+        if last == TWO:
+            self.block_without_master(None, through=killed)
         after = self.attempts()
         assert all(after[name] > attempts[name] for name in before), (attempts, after)
         assert after[third] == attempts[third] + 1, f"{third} was restarted twice: {attempts} {after}"
         self.nothing_is_left_behind()
         self.report(f"{label}: {after}")
+
+    def block_without_master(self, level, through):
+        """As api/manual/engines.md advises against stale reads. It is set only for two nodes away, since it makes each election red."""
+        if key := ROLL_REPLICAS_BACK.get(self.esaas.version):
+            place = self.esaas.nodes(self.name)[through]["place"]
+            address = self.reach(f"{place['hostname']}:{place['http_port']}")
+
+            def is_set():
+                with contextlib.suppress(OSError):  # the master may be stopping
+                    return ask(address, "/_cluster/settings", {"persistent": {key: level}}, "PUT", 60)["acknowledged"]
+            self.esaas.wait(f"{key} is {level}", is_set)
 
     def refusals_by_stuck_primaries(self):
         """A node logs it when it has tried a write for a minute."""
