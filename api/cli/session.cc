@@ -12,6 +12,7 @@
 #include <utility>
 
 #include "api/config/yaml_text.h"
+#include "core/base/json_reading.h"
 #include "core/base/proto_json.h"
 #include "core/base/text.h"
 #include "core/base/url.h"

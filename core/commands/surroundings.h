@@ -3,6 +3,7 @@
 
 #include <string>
 
+#include "core/commands/begin.h"
 #include "core/commands/decide.h"
 
 namespace esaas::command {

@@ -7,6 +7,7 @@
 #include "core/model/health.h"
 #include "core/model/ids.h"
 #include "core/state/evolve_node.h"
+#include "core/state/node_facts.h"
 #include "core/state/outage.h"
 
 namespace esaas::state {

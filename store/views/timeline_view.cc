@@ -7,6 +7,7 @@
 #include "core/model/ids.h"
 #include "core/state/fleet_state.h"
 #include "store/views/index_walk.h"
+#include "store/views/operation_view.h"
 #include "store/views/time_search.h"
 
 namespace esaas::store {

@@ -9,6 +9,7 @@
 #include "reconcilers/nodes/placement/group_constraints.h"
 #include "reconcilers/nodes/restarts/upgrade_obstacles.h"
 #include "reconcilers/nodes/rules/node_rules.h"
+#include "reconcilers/plan/facts/shard_limits.h"
 #include "reconcilers/plan/requests/owners_settings.h"
 #include "tests/reconcilers/scene.h"
 

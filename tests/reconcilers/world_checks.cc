@@ -4,6 +4,7 @@
 
 #include "core/model/ids.h"
 #include "core/model/task_state.h"
+#include "core/state/kept.h"
 #include "tests/reconcilers/world.h"
 
 namespace esaas::test {

@@ -33,9 +33,6 @@ namespace json = boost::json;
 using billing::Month;
 using Invoices = std::vector<model::Invoice>;
 
-constexpr auth::Access kFleetAccountants{.roles = {model::TOKEN_ROLE_BILLING, model::TOKEN_ROLE_ADMIN},
-                                         .all_tenants = true};
-
 template <typename T>
 asio::awaitable<Result<T>> read(const Call& call, std::function<Result<T>()> what) {
   co_return co_await call.foundation.reads.run<T>(call.exchange, std::move(what), ReadKind::kScan);

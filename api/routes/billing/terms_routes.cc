@@ -22,9 +22,6 @@ namespace {
 
 namespace json = boost::json;
 
-constexpr auth::Access kFleetAccountants{.roles = {model::TOKEN_ROLE_BILLING, model::TOKEN_ROLE_ADMIN},
-                                         .all_tenants = true};
-
 /// What every change says: how it was asked for, and why.
 template <typename Command>
 Result<Command> begin_change(const Call& call, json::object& object) {

@@ -15,6 +15,7 @@
 #include "api/routes/query.h"
 #include "api/routes/read_pool.h"
 #include "core/base/json_reading.h"
+#include "core/base/proto_json.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
 #include "core/commands/repositories.h"

@@ -12,6 +12,7 @@
 #include "core/state/outside.h"
 #include "reconcilers/clusters/policies/policy_runs.h"
 #include "reconcilers/engines/rest/parcels.h"
+#include "reconcilers/plan/requests/index_replicas.h"
 #include "reconcilers/plan/requests/policy_requests.h"
 
 namespace esaas::reconcile {

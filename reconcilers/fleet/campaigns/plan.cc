@@ -9,6 +9,7 @@
 #include "core/commands/corrections.h"
 #include "core/commands/operation_holds.h"
 #include "core/events/event.pb.h"
+#include "core/model/health.h"
 #include "core/state/campaigns.h"
 #include "core/state/node_facts.h"
 #include "core/state/policies.h"

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <chrono>
 
+#include "core/state/following.h"
 #include "core/state/node_facts.h"
 #include "core/state/platforms.h"
 #include "reconcilers/kubernetes/manifests/affinity.h"

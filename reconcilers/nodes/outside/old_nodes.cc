@@ -9,6 +9,7 @@
 #include "core/model/capabilities.h"
 #include "core/state/outside.h"
 #include "reconcilers/nodes/rules/node_rules.h"
+#include "reconcilers/plan/facts/shard_facts.h"
 #include "reconcilers/plan/facts/votes.h"
 
 namespace esaas::reconcile {

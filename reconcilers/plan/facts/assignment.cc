@@ -4,6 +4,7 @@
 #include <map>
 #include <set>
 
+#include "core/model/engine.h"
 #include "core/model/version.h"
 #include "core/state/launch_inputs.h"
 #include "reconcilers/plan/facts/disk_room.h"

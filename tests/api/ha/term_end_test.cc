@@ -13,8 +13,6 @@
 namespace esaas::api {
 namespace {
 
-using namespace ha;
-
 class LeasedHost : public ::testing::Test {
  protected:
   LeasedHost() {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/base/json_reading.h"
 #include "core/model/platforms.h"
 #include "core/state/node_facts.h"
 #include "core/state/outside.h"
