@@ -86,7 +86,10 @@ def focus_findings(rows, path):
         csv.writer(file).writerows(rows)
     validator = Validator(data_filename=str(path), output_type="console", output_destination=None, rules_version="1.0")
     validator.load()
-    checked = validator.spec_rules.validate(validator.focus_data).checklist
+    # CSV has no types, and pandas takes an empty column for numbers.
+    data, rules = validator.focus_data, {rule.check_id for rule in validator.spec_rules.rules}
+    data = data.astype({name: "str" for name in data if f"{name}_IsString" in rules and data[name].isna().all()})
+    checked = validator.spec_rules.validate(data).checklist
     assert len(checked) > 100, "the rules of FOCUS 1.0"
     return sorted(name for name, rule in checked.items() if rule.status.value != "passed")
 
