@@ -122,8 +122,10 @@ class Proposer {
     const json::value nodes = parsed(answers_.nodes);
     const json::value sizes = parsed(answers_.sizes);
     std::set<std::string> others;
+    std::map<std::string_view, std::ptrdiff_t> taken;  // nodes with the same name may have different roles
     for (const auto& [id, node] : object_at(nodes, {"nodes"})) {
-      const NodeInfo& info = *std::ranges::lower_bound(result_.nodes, string_at(node, {"name"}), {}, &NodeInfo::name);
+      const std::string_view name = string_at(node, {"name"});
+      const NodeInfo& info = std::ranges::lower_bound(result_.nodes, name, {}, &NodeInfo::name)[taken[name]++];
       if (!info.is_master && !info.holds_data) {
         others.insert(info.name);
         continue;
