@@ -1,6 +1,7 @@
 """Steps that break something on Kubernetes, in place of those for Mesos."""
 
 import contextlib
+import time
 
 from faults import CRASH, may_stop_a_node
 from on_kubernetes import NAMESPACE, PODS, Refused
@@ -73,3 +74,17 @@ def kill_api_server(world, service, dice):
     need(not world.is_faulty("api server"))
     world.kubernetes.kill_api_server()
     world.begin_fault("api server", world.kubernetes.start_api_server, dice.randrange(15))
+
+
+def stale_services(lab):
+    """The Services that do not list their running Pod. After an outage of the API server, Kubernetes may retry them only every 1,000 s."""
+    slices = lab.api.items(f"/apis/discovery.k8s.io/v1/namespaces/{NAMESPACE}/endpointslices")
+    listed = {(one["metadata"]["labels"]["kubernetes.io/service-name"], endpoint["targetRef"]["uid"])
+              for one in slices for endpoint in one["endpoints"] or ()}
+    pods = lab.api.items(f"{PODS}?labelSelector=esaas/purpose=task&fieldSelector=status.phase=Running")
+    return [pod["metadata"]["name"] for pod in pods if (pod["metadata"]["name"], pod["metadata"]["uid"]) not in listed]
+
+
+def refresh_service(lab, name):
+    """Any change makes Kubernetes update a Service's endpoints at once."""
+    lab.kubectl(f"--namespace={NAMESPACE}", "annotate", "--overwrite", "service", name, f"refreshed={time.time():.0f}", check=False)

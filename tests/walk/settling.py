@@ -7,6 +7,7 @@ import contextlib
 import re
 import time
 
+import kubernetes_faults
 import old_nodes
 import owners
 from checker import DocumentsMissing, check_documents, demand_exit
@@ -202,6 +203,9 @@ class Settling:
             if operation["paused"]:
                 self.take("continue", operation["id"], "is paused", self.control, "continue", operation["id"])
         old_nodes.take_exits(world)
+        if world.kubernetes and unchanged_seconds > 60 and not world.is_faulty("api server"):
+            for name in kubernetes_faults.stale_services(world.kubernetes):
+                self.take("annotate", name, "does not list its Pod", kubernetes_faults.refresh_service, world.kubernetes, name)
         for service in world.services:
             for cluster in world.members(service):
                 self.take_exits_of(service, cluster, unchanged_seconds)
