@@ -14,7 +14,7 @@ from checker import DocumentsMissing, check_documents, demand_exit
 from cluster_story import USER
 from documents import ask, start_shards_without_files
 from service import DOUBLE, SINGLE
-from world import REPOSITORY, NotNow, Refused, count_of, need, stage_of
+from world import REPOSITORY, NotNow, Refused, count_of, data_nodes, need, stage_of
 
 PATIENCE_SECONDS = 300  # the product's longest timer is 3 minutes
 CANCEL_AFTER_SECONDS = 75
@@ -44,6 +44,13 @@ def make_smaller(world, cluster, hold):
         if group["constraints"] and hold["node"].startswith(group["name"]):
             return world.request("cluster", "group", "set", cluster["name"], group["name"], "--no-constraints")
     return None
+
+
+def leave_a_machine_spare(world, cluster):
+    """A restored volume adds a node, and keeps the size of a resize that it replaces. Neither leaves an operation to cancel."""
+    machines = len(world.lab.agents if world.lab else world.kubernetes.machines)
+    need(len(data_nodes(cluster)) > machines)
+    return world.request("cluster", "scale", cluster["name"], machines - 1 - count_of(cluster, "extra"))
 
 
 def open_indices(world, cluster, hold):
@@ -261,6 +268,8 @@ class Settling:
                 self.take("start empty", name, hold["why"], self.start_empty, service, cluster)
             if "lower its replicas" in hold["why"] or hold["rule"] == "writes_lack_copies":
                 self.keep_one_replica(service, cluster, hold["why"])
+            if hold["rule"] == "waits_for_offer" and not asked and unchanged_seconds > 60:
+                self.take("fewer nodes", name, hold["why"], leave_a_machine_spare, world, cluster)
             act, after_seconds = EXITS.get(hold["rule"], (None, 0))
             if act and unchanged_seconds >= after_seconds:
                 self.take(hold["rule"], name, hold["why"], act, world, cluster, hold)
