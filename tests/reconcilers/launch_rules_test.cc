@@ -68,6 +68,19 @@ void never_formed(Scene& scene) {
   }
 }
 
+void run_version_seven(Scene& scene) {
+  scene.settings.catalogue.artifacts["7.17.28"].uri = "file:///cache/elasticsearch-7.17.28.tar.gz";
+  scene.cluster.mutable_spec()->set_version("7.17.28");
+  for (int i = 0; i < 3; ++i) scene.cluster.mutable_nodes(i)->mutable_task()->mutable_inputs()->set_version("7.17.28");
+}
+
+void lose_machine_of(state::Node& node) {
+  node.mutable_task()->set_state(model::TASK_STATE_GONE_BY_OPERATOR);
+  node.mutable_task()->set_joined(false);
+  node.clear_place();
+  node.set_place_status(state::PLACE_STATUS_NONE);
+}
+
 INSTANTIATE_TEST_SUITE_P(
     Table, LaunchRules,
     testing::Values(
@@ -112,6 +125,26 @@ INSTANTIATE_TEST_SUITE_P(
         Case{"another_master_is_away", [](Scene& scene) { scene.node("data-0").mutable_task()->set_joined(false); },
              rule::kMinimumMasterNodesFirst},
         Case{"no_answer", [](Scene& scene) { scene.observation.health.set_status(model::HEALTH_STATUS_UNKNOWN); },
+             rule::kMinimumMasterNodesFirst},
+        Case{"another_master_has_no_machine", [](Scene& scene) { lose_machine_of(scene.node("data-0")); },
+             rule::kMinimumMasterNodesFirst},
+        Case{"from_seven_on_another_master_is_away",
+             [](Scene& scene) {
+               run_version_seven(scene);
+               scene.node("data-0").mutable_task()->set_joined(false);
+             },
+             rule::kMinimumMasterNodesFirst},
+        Case{"from_seven_on_another_master_has_no_machine",
+             [](Scene& scene) {
+               run_version_seven(scene);
+               lose_machine_of(scene.node("data-0"));
+             },
+             ""},
+        Case{"from_seven_on_no_master_has_a_machine",
+             [](Scene& scene) {
+               run_version_seven(scene);
+               for (const char* name : {"data-0", "data-1", "data-2"}) lose_machine_of(scene.node(name));
+             },
              rule::kMinimumMasterNodesFirst},
         Case{"another_new_one_is_coming", [](Scene& scene) { scene.node("data-2").set_ever_joined(false); },
              rule::kOneNewMasterAtATime},
