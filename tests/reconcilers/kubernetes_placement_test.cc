@@ -110,6 +110,16 @@ TEST_F(KubernetesPlacement, APoolWithoutMachinesIsAskedFor) {
   EXPECT_FALSE(affinity_of(owner(), books_.nodes(1), {}, cache_.machines));
 }
 
+TEST_F(KubernetesPlacement, AForbiddenMachineIsNamedAlsoWhileItTakesNoPods) {
+  model::Constraint& constraint = *books_.mutable_spec()->mutable_node_groups(0)->add_constraints();
+  constraint.set_attribute("rack");
+  constraint.set_operator_(model::CONSTRAINT_OPERATOR_UNLIKE);
+  constraint.set_value("old-.*");
+  put_machine("n2", {{"rack", "new-1"}});
+  put_machine("n3", {{"rack", "old-1"}}, "node.kubernetes.io/unreachable");
+  EXPECT_THAT(required(1), HasSubstr(R"({"key":"rack","operator":"NotIn","values":["old-1"]})"));
+}
+
 TEST_F(KubernetesPlacement, ALocalVolumeIsReachedOnAMachineThatIsBeingRemoved) {
   EXPECT_FALSE(affinity(0).contains("nodeName"));
   put_machine("n1", {}, "karpenter.sh/disrupted");
