@@ -16,7 +16,7 @@ from documents import ask, start_shards_without_files
 from service import DOUBLE, SINGLE
 from world import REPOSITORY, NotNow, Refused, count_of, data_nodes, need, stage_of
 
-PATIENCE_SECONDS = 300  # the product's longest timer is 3 minutes
+PATIENCE_SECONDS = 300  # a leaving proxy stays for as long after its last client
 CANCEL_AFTER_SECONDS = 75
 AGAIN_AFTER_SECONDS = 10
 TELL_EVERY_SECONDS = 40

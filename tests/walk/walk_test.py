@@ -32,8 +32,6 @@ AGENTS, DISK_MIB = 5, 256
 # An agent is unreachable after 8 s. Ended sandboxes, each with an unpacked engine, are removed after 10 minutes.
 MASTER_FLAGS = {"agent_ping_timeout": "2secs", "max_agent_ping_timeouts": 4}
 AGENT_FLAGS = {"gc_delay": "10mins", "executor_reregistration_timeout": "5secs"}
-# By default a leaving proxy stays for five minutes after its last client, which is all the time that a settling has.
-PROXY_DEADLINE = "[haproxy]\nmove_deadline_s = 120\n"
 
 
 def parse_options():
@@ -160,7 +158,7 @@ def keep_evidence(world):
 
 def run(world, options):
     with open(world.esaas.root / "esaas.toml", "a") as config:
-        config.write(JOB_KINDS + PROXY_DEADLINE)
+        config.write(JOB_KINDS)
     if options.adopted:
         world.old = OldCluster(world.esaas.root, options.engines[0], "127.0.188", masters=0, data=options.nodes[0])
         world.old_url = world.old.allow(world.esaas)
