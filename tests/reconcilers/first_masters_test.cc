@@ -16,11 +16,9 @@ TEST(FirstMasters, IncludeALeavingMemberThatStillRuns) {
   world.end_task("data-0", model::TASK_STATE_KILLED);
   Scene scene{.cluster = world.cluster(), .observation = {}, .now = world.now + std::chrono::minutes{10}};
   scene.settings = world.settings;
-  scene.settings.catalogue.artifacts["7.17.28"].uri = "file:///cache/elasticsearch-7.17.28.tar.gz";
   scene.offers = world.offers();
-  scene.cluster.mutable_spec()->set_version("7.17.28");
+  scene.run_version("7.17.28");
   scene.cluster.mutable_spec()->mutable_node_groups(0)->set_count(1);
-  for (auto& node : *scene.cluster.mutable_nodes()) node.mutable_task()->mutable_inputs()->set_version("7.17.28");
   scene.node("data-0").mutable_task()->set_joined(false);
   scene.node("data-1").set_removing(true);
   std::string command;
@@ -38,10 +36,8 @@ TEST(FirstMasters, AreToldToTheSuccessorOfALostMasterOnlyIfMostAreLost) {
   world.end_task("data-0", model::TASK_STATE_KILLED);
   Scene scene{.cluster = world.cluster(), .observation = {}, .now = world.now + std::chrono::minutes{10}};
   scene.settings = world.settings;
-  scene.settings.catalogue.artifacts["7.17.28"].uri = "file:///cache/elasticsearch-7.17.28.tar.gz";
   scene.offers = world.offers();
-  scene.cluster.mutable_spec()->set_version("7.17.28");
-  for (auto& node : *scene.cluster.mutable_nodes()) node.mutable_task()->mutable_inputs()->set_version("7.17.28");
+  scene.run_version("7.17.28");
   const auto command_after_loss_of = [&](const std::string& name) {
     scene.node(name).set_lost_volume_id("former");
     scene.node(name).mutable_task()->set_joined(false);

@@ -4,6 +4,7 @@
 
 #include "reconcilers/nodes/rules/launch_rules.h"
 
+#include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
 #include <functional>
@@ -68,17 +69,21 @@ void never_formed(Scene& scene) {
   }
 }
 
-void run_version_seven(Scene& scene) {
-  scene.settings.catalogue.artifacts["7.17.28"].uri = "file:///cache/elasticsearch-7.17.28.tar.gz";
-  scene.cluster.mutable_spec()->set_version("7.17.28");
-  for (int i = 0; i < 3; ++i) scene.cluster.mutable_nodes(i)->mutable_task()->mutable_inputs()->set_version("7.17.28");
-}
-
 void lose_machine_of(state::Node& node) {
   node.mutable_task()->set_state(model::TASK_STATE_GONE_BY_OPERATOR);
   node.mutable_task()->set_joined(false);
   node.clear_place();
   node.set_place_status(state::PLACE_STATUS_NONE);
+}
+
+TEST(LaunchRefusal, BeforeSevenTheWaitForAMasterWithoutAMachineNamesItsExit) {
+  Scene scene = base_scene();
+  lose_machine_of(scene.node("data-0"));
+  const reconcile::Input input = scene.input();
+  const auto refusal = reconcile::first_refusal(reconcile::kLaunchRules, reconcile::View(input),
+                                                reconcile::LaunchSubject{scene.node("data-3"), {}});
+  ASSERT_TRUE(refusal);
+  EXPECT_THAT(refusal->refusal.why, testing::HasSubstr("add one or scale in"));
 }
 
 INSTANTIATE_TEST_SUITE_P(
@@ -130,19 +135,19 @@ INSTANTIATE_TEST_SUITE_P(
              rule::kMinimumMasterNodesFirst},
         Case{"from_seven_on_another_master_is_away",
              [](Scene& scene) {
-               run_version_seven(scene);
+               scene.run_version("7.17.28");
                scene.node("data-0").mutable_task()->set_joined(false);
              },
              rule::kMinimumMasterNodesFirst},
         Case{"from_seven_on_another_master_has_no_machine",
              [](Scene& scene) {
-               run_version_seven(scene);
+               scene.run_version("7.17.28");
                lose_machine_of(scene.node("data-0"));
              },
              ""},
         Case{"from_seven_on_no_master_has_a_machine",
              [](Scene& scene) {
-               run_version_seven(scene);
+               scene.run_version("7.17.28");
                for (const char* name : {"data-0", "data-1", "data-2"}) lose_machine_of(scene.node(name));
              },
              rule::kMinimumMasterNodesFirst},

@@ -38,6 +38,15 @@ struct Scene {
 
   state::Node& node(std::string_view name) { return *state::find_node(cluster, name); }
 
+  /// The catalogue offers `version`, and the specification and every launched node have it.
+  void run_version(const std::string& version) {
+    settings.catalogue.artifacts[version].uri = "file:///cache/elasticsearch-" + version + ".tar.gz";
+    cluster.mutable_spec()->set_version(version);
+    for (auto& one : *cluster.mutable_nodes()) {
+      if (one.has_task()) one.mutable_task()->mutable_inputs()->set_version(version);
+    }
+  }
+
   /// An operation is in `input` when it has an id.
   [[nodiscard]] reconcile::Input input() const {
     offer_set = std::make_shared<reconcile::OfferSet>(offers);

@@ -21,9 +21,7 @@ using testing::Not;
 Scene leaving_master() {
   static const Scene made = [] {
     Scene scene = Scene::at_rest(4);
-    scene.cluster.mutable_spec()->set_version("7.17.28");
-    scene.settings.catalogue.artifacts["7.17.28"].uri = "file:///cache/elasticsearch-7.17.28.tar.gz";
-    for (auto& node : *scene.cluster.mutable_nodes()) node.mutable_task()->mutable_inputs()->set_version("7.17.28");
+    scene.run_version("7.17.28");
     scene.cluster.mutable_spec()->mutable_node_groups(0)->set_count(3);
     scene.cluster.set_minimum_master_nodes_intended(0);
     scene.cluster.set_minimum_master_nodes_applied(0);

@@ -81,9 +81,11 @@ class Constraints {
     if (!residents.empty())
       subject.least = std::ranges::min_element(residents, {}, [](const auto& one) { return one.second; })->second;
     const bool needs_label = !rule.allows(subject);
-    // A list of forbidden values also needs the machines that are away: one may return while the Pod is pending.
-    for (const auto& [key, machine] : machines_.all()) {
-      if (!needs_label && machine.labels.contains(label)) residents.try_emplace(machine.labels.at(label));
+    if (!needs_label) {
+      // A list of forbidden values also needs the machines that are away: one may return while the Pod is pending.
+      for (const auto& [key, machine] : machines_.all()) {
+        if (machine.labels.contains(label)) residents.try_emplace(machine.labels.at(label));
+      }
     }
     json::array values;
     for (const auto& [value, count] : residents) {

@@ -123,21 +123,12 @@ std::optional<Refusal> one_new_master(const View& view, const LaunchSubject& sub
   return Refusal{"New master-eligible nodes join one after another.", {}};
 }
 
-/// Of MasterCount::possible: they have lost their place, and have no other yet.
-std::uint32_t masters_without_machine(const View& view) {
-  return static_cast<std::uint32_t>(std::ranges::count_if(view.cluster().nodes(), [&](const Node& node) {
-    return view.is_master_eligible(node) && node.attempt() > 0 && !node.removing() && !may_run(node) &&
-           (!has_place(node) || is_unscheduled(node));
-  }));
-}
-
 std::optional<Refusal> quorum_is_raised(const View& view, const LaunchSubject& subject) {
   if (!keeps_voting_configuration(view)) return refuse_launch_under_quorum(view, subject.node);
   if (!is_new_master(view, subject.node)) return std::nullopt;
-  MasterCount masters = count_masters(view);
-  // A cluster that has a master does not wait for a node without a machine: the new node may have taken the last one.
-  if (masters.joined > 0) masters.possible -= masters_without_machine(view);
-  return refuse_unjoined_masters(masters);
+  const MasterCount masters = count_masters(view);
+  // The new node may have taken the last machine, so it does not wait for a node that has none.
+  return lacks_only_machines(masters) ? std::nullopt : refuse_unjoined_masters(masters);
 }
 
 /// A cluster that was never seen may have formed between two looks, of the nodes that it had before this master.

@@ -30,6 +30,7 @@ MasterCount count_masters(const View& view) {
       ++count.possible;
       if (!node.removing()) ++staying;
       if (!node.ever_joined()) ++count.never_joined;
+      if (!node.removing() && !may_run(node) && (!has_place(node) || is_unscheduled(node))) ++count.without_machine;
     } else if (!node.removing() && has_place(node) && !is_unscheduled(node) && count.next == nullptr &&
                view.has_formed()) {
       count.next = &node;
@@ -51,8 +52,15 @@ bool is_new_master(const View& view, const Node& node) {
 
 std::optional<Refusal> refuse_unjoined_masters(const MasterCount& masters) {
   if (masters.joined >= masters.possible) return std::nullopt;
-  return Refusal{"Every master-eligible node must be joined before one more starts.",
+  return Refusal{lacks_only_machines(masters)
+                     ? "A master-eligible node that has no machine must join before one more starts. If no machine is "
+                       "free, add one or scale in."
+                     : "Every master-eligible node must be joined before one more starts.",
                  {figure("joined", masters.joined), figure("could_be_up", masters.possible)}};
+}
+
+bool lacks_only_machines(const MasterCount& masters) {
+  return masters.joined > 0 && masters.joined + masters.without_machine >= masters.possible;
 }
 
 const model::NodeGroup* group_that_lends_a_vote(const View& view) {

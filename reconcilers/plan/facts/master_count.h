@@ -16,6 +16,8 @@ struct MasterCount {
   std::uint32_t possible = 0;
   /// Of those: the ones that were never seen as members.
   std::uint32_t never_joined = 0;
+  /// Of `possible`: they stay, have lost their place, and have no other yet.
+  std::uint32_t without_machine = 0;
   /// Are up, and listed by the fresh observation.
   std::uint32_t joined = 0;
   /// Of the nodes that do not leave.
@@ -37,6 +39,8 @@ MasterCount count_masters(const View& view);
 /// It waits for its first launch into a cluster that has formed.
 bool is_new_master(const View& view, const state::Node& node);
 std::optional<Refusal> refuse_unjoined_masters(const MasterCount& masters);
+/// The cluster has a master, and each master-eligible node that is missing has no machine.
+bool lacks_only_machines(const MasterCount& masters);
 
 /// The group that gets one node more until a master is elected, or null. A master that was leaving has been given up,
 /// so nothing replaces it, and those that are left are one vote short of the quorum that they have stored.
