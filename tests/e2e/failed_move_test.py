@@ -39,6 +39,7 @@ def main():
         obstacle = missing_folder(cluster, "data-0")
         obstacle.write_text("a file where a folder belongs")
         cluster.ask("/orders/_settings", {PIN: "data-*"}, "PUT")
+        esaas.wait("the controller sees the new filter", lambda: esaas.run("cluster", "scale", "a", "1", "--dry-run", check=False).returncode == 0)
 
         operation = operation_in(esaas.run("cluster", "scale", "a", "1"))
         esaas.wait("the engine gives up", lambda: has_given_up(cluster))

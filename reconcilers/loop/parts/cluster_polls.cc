@@ -367,7 +367,7 @@ Result<void> ClusterPolls::check(const command::Command& command, Time now) {
   auto refusal = reconcile::refuse_scale_in(*cluster, asked->request, seen->second);
   if (!refusal || adds_data_group(journal_.state(), *cluster, asked->request)) return {};
   // An idle cluster is looked at now and then: whoever has mended it is not refused a second time.
-  const auto age = std::chrono::floor<std::chrono::seconds>(now - seen->second.observed_at);
+  const auto age = std::chrono::ceil<std::chrono::seconds>(now - seen->second.observed_at);
   ask_at_once(asked->cluster, now);
   if (age.count() > 0)
     refusal->why += fmt::format(" (As of {} s ago; Elasticsearch is being asked again.)", age.count());

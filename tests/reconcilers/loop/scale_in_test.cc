@@ -1,4 +1,5 @@
 // A definition that would leave shards without a node is refused when it is made.
+#include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
 #include "core/commands/groups.h"
@@ -56,6 +57,13 @@ TEST_F(ScaleInTest, NoStepIsAcceptedIfOneStrandsAShard) {
   EXPECT_EQ(answer.error().rule, "room_for_shards");
   EXPECT_EQ(answer.error().field, "steps[1].count");
   EXPECT_EQ(controller_->state().find_cluster("search")->queued_operations_size(), 0);
+}
+
+TEST_F(ScaleInTest, ARefusalSaysThatItsFactsMayBeOutdated) {
+  now_ += std::chrono::milliseconds{300};
+  const auto answer = submit(removal_);
+  ASSERT_FALSE(answer);
+  EXPECT_THAT(answer.error().detail, testing::HasSubstr("As of 1 s ago"));
 }
 
 TEST_F(ScaleInTest, AGroupOfAnEarlierStepMayTakeIt) {
