@@ -247,6 +247,59 @@ TEST_F(LifecycleSnapshots, ThatLackALaterWriteAreTakenAgain) {
   EXPECT_THAT(requests(), ElementsAre(StartsWith("PUT /_snapshot"), StartsWith("PUT /_snapshot")));
 }
 
+class LifecycleAndSchedule : public LifecycleRules {
+ protected:
+  LifecycleAndSchedule() : LifecycleRules("2.3.3") {
+    keep_days(1);
+    index(old_);
+  }
+  void schedule_hourly() {
+    model::SnapshotSchedule& schedule = *side_.scene.cluster.mutable_spec()->mutable_policies()->mutable_snapshots();
+    schedule.set_repository("archive");
+    schedule.set_every_s(3600);
+    schedule.set_keep(3);
+  }
+  static auto is_scheduled() { return StartsWith("PUT /_snapshot/archive/esaas-search-"); }
+
+  const std::string old_ = dated(10);
+};
+
+TEST_F(LifecycleAndSchedule, ADeletionWaitsForTheSnapshot) {
+  schedule_hourly();
+  ASSERT_THAT(requests(), ElementsAre(is_scheduled()));
+  snapshot_ends("IN_PROGRESS", {old_});
+  EXPECT_THAT(requests(), SizeIs(1));
+  seen().snapshots[0].state = "SUCCESS";
+  requests();
+  EXPECT_THAT(requests(), ElementsAre(is_scheduled(), "DELETE /" + old_));
+}
+
+TEST_F(LifecycleAndSchedule, ADeletionWaitsForOneIntervalAtMost) {
+  schedule_hourly();
+  ASSERT_THAT(requests(), ElementsAre(is_scheduled()));
+  snapshot_ends("IN_PROGRESS", {old_});
+  side_.wait(std::chrono::hours{1});
+  EXPECT_THAT(requests(), ElementsAre(is_scheduled(), "DELETE /" + old_));
+}
+
+TEST_F(LifecycleAndSchedule, TheSnapshotWaitsForADeletion) {
+  ASSERT_THAT(requests(), ElementsAre("DELETE /" + old_));
+  schedule_hourly();
+  EXPECT_THAT(requests(), SizeIs(1));
+  side_.answer(true);
+  EXPECT_THAT(requests(), ElementsAre("DELETE /" + old_, is_scheduled()));
+}
+
+TEST_F(LifecycleAndSchedule, TheSnapshotWaitsForThatOfAnIndexForOneIntervalAtMost) {
+  rule().set_repository("archive");
+  ASSERT_THAT(requests(), ElementsAre(StartsWith("PUT /_snapshot/archive/esaas-index_")));
+  snapshot_ends("IN_PROGRESS", {old_});
+  schedule_hourly();
+  EXPECT_THAT(requests(), SizeIs(1));
+  side_.wait(std::chrono::hours{1});
+  EXPECT_THAT(requests(), ElementsAre(testing::_, is_scheduled()));
+}
+
 class LifecycleOn23 : public LifecycleRules {
  protected:
   LifecycleOn23() : LifecycleRules("2.3.3") {}

@@ -111,6 +111,7 @@ void delete_due_indices(const View& view, Draft& draft, const std::vector<IndexS
   RequestSeries series(view, draft, {}, state::kLifecycleDelete);
   const state::PolicyRun* run = last_run(view.cluster(), state::kLifecycleSnapshot);
   const bool is_running = run != nullptr && !run->finished();
+  if (!is_running && holds_back_deletions(view, draft)) return;
   std::vector<const IndexStage*> to_snapshot;
   for (const IndexStage& stage : stages) {
     if (stage.deleted_because.empty() || (is_running && run->index().name() == stage.index->name)) continue;

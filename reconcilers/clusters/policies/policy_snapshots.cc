@@ -9,6 +9,7 @@
 
 #include "core/events/event.pb.h"
 #include "core/gate/warrants.h"
+#include "core/state/contents.h"
 #include "core/state/policies.h"
 #include "reconcilers/clusters/policies/policies.h"
 #include "reconcilers/clusters/policies/policy_runs.h"
@@ -79,6 +80,15 @@ void go_on(const View& view, Draft& draft, const state::PolicyRun& run, const mo
   if (snapshot != nullptr && !delete_oldest(view, draft, run, *snapshot, schedule->keep())) finish_run(draft, run, {});
 }
 
+/// A lifecycle rule is deleting an index, or taking its last snapshot, and began after `since`.
+bool is_deleting_index(const state::Cluster& cluster, Time since) {
+  const state::PolicyRun* run = last_run(cluster, state::kLifecycleSnapshot);
+  if (run != nullptr && !run->finished() && from_us(run->began_at_us()) > since) return true;
+  return std::ranges::any_of(cluster.requests(), [&](const state::ElasticsearchRequest& one) {
+    return one.purpose() == state::kLifecycleDelete && !one.answered() && from_us(one.intended_at_us()) > since;
+  });
+}
+
 void hold(Draft& draft, std::string why, Time next_check) {
   draft.hold(kPolicySnapshots, "", {std::move(why), {}}, next_check);
 }
@@ -144,8 +154,8 @@ void keep_snapshots(const View& view, Draft& draft, const model::SnapshotSchedul
   const state::PolicyRun* run = last_run(view.cluster(), kPolicySnapshots);
   if (run != nullptr && !run->finished()) return go_on(view, draft, *run, schedule);
   if (schedule == nullptr) return;
-  const Time due =
-      run == nullptr ? view.now() : from_us(run->began_at_us()) + std::chrono::seconds{schedule->every_s()};
+  const std::chrono::seconds interval{schedule->every_s()};
+  const Time due = run == nullptr ? view.now() : from_us(run->began_at_us()) + interval;
   if (view.now() < due) {
     draft.check_at(due);
     if (run != nullptr && !run->failure().empty()) {
@@ -162,7 +172,16 @@ void keep_snapshots(const View& view, Draft& draft, const model::SnapshotSchedul
     refusal->why = "A snapshot is due. " + refusal->why;
     return draft.hold(kPolicyRepositoryHasOneWriter, "", std::move(*refusal), view.now() + std::chrono::minutes{1});
   }
+  if (is_deleting_index(view.cluster(), view.now() - interval)) return draft.check_soon();
   begin(view, draft, *schedule);
+}
+
+bool holds_back_deletions(const View& view, const Draft& draft) {
+  if (draft.has_action(action::kBeginPolicyRun)) return true;
+  const state::PolicyRun* run = last_run(view.cluster(), kPolicySnapshots);
+  const model::Policies* policies = effective_policies(view.cluster(), view.input().tenant);
+  return run != nullptr && !run->finished() && policies != nullptr &&
+         view.now() < from_us(run->began_at_us()) + std::chrono::seconds{policies->snapshots().every_s()};
 }
 
 }  // namespace esaas::reconcile

@@ -28,4 +28,9 @@ void keep_snapshots(const View& view, Draft& draft, const model::SnapshotSchedul
 const SnapshotInfo* await_snapshot(const View& view, Draft& draft, const state::PolicyRun& run,
                                    std::string_view purpose);
 
+/// A scheduled snapshot and the deletions of lifecycle rules take turns. Elasticsearch 2 fails a snapshot whose index
+/// is deleted, and older engines refuse a second snapshot. Each waits for at most one interval of the schedule, so that
+/// a stuck snapshot cannot fill the disks and a stuck deletion cannot end the backups. Call it after keep_snapshots.
+bool holds_back_deletions(const View& view, const Draft& draft);
+
 }  // namespace esaas::reconcile
