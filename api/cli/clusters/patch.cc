@@ -55,14 +55,14 @@ CLI::Option* PatchCommand::amount(const char* option, const char* member, const 
 }
 
 CLI::Option* PatchCommand::text(const char* option, const char* member, const char* help) const {
-  const auto set = [to = patch, member](const std::string& value) {
+  const auto set = [to = patch.get(), member](const std::string& value) {
     if (!value.empty()) member_of(to->values, member) = value;
   };
   return app->add_option_function<std::string>(option, set, help);
 }
 
 CLI::Option* PatchCommand::texts(const char* option, const char* member, const char* help) const {
-  const auto set = [to = patch, member](const std::vector<std::string>& all) {
+  const auto set = [to = patch.get(), member](const std::vector<std::string>& all) {
     member_of(to->values, member) = json::array(all.begin(), all.end());
   };
   return app->add_option_function<std::vector<std::string>>(option, set, help);
@@ -70,7 +70,7 @@ CLI::Option* PatchCommand::texts(const char* option, const char* member, const c
 
 CLI::Option* PatchCommand::flag(const char* option, const char* member, const char* help) const {
   return app->add_flag_function(
-      option, [to = patch, member](std::int64_t count) { member_of(to->values, member) = count > 0; }, help);
+      option, [to = patch.get(), member](std::int64_t count) { member_of(to->values, member) = count > 0; }, help);
 }
 
 void PatchCommand::item(const char* argument, const char* help) const {
