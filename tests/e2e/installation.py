@@ -71,6 +71,8 @@ class Installation:
     `version` and `other_versions`, each with repositories below `self.repositories`. `isolation` has the keys of that table.
     With `unpacked`, nodes of 2.x start from the folder of .ci/fetch-unpacked, which is for stories that start many."""
 
+    patience = 1  # the factor of every time limit
+
     def __init__(self, binary, first_agent_address=None, agents=5, version="2.3.3", master=None,
                  embedded_settings="", other_versions=(), isolation=UNCONFINED, limits=False, x_pack=False, unpacked=False,
                  profile="small"):
@@ -88,7 +90,7 @@ class Installation:
         self.port = free_port()
         self.server = None
         self.environment = {}  # of the server, besides this program's
-        self.relay, self.patience = None, 1
+        self.relay = None
         self.quick_clusters = set()  # names that the relay does not delay
         if delay := os.environ.get("ESAAS_SLOW_S"):
             self.slow_down(float(delay))

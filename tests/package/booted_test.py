@@ -47,6 +47,8 @@ def add_story(root):
         for script in (TOP / "tests" / folder).glob("*.py"):
             shutil.copy(script, root / "opt/tests" / folder)
     shutil.copytree(programs(), root / "opt/mesos", symlinks=True)
+    # The lab is built with this machine's compiler, whose libstdc++ is newer than that of a bare Debian.
+    shutil.copy(subprocess.check_output(["g++", "-print-file-name=libstdc++.so.6"], text=True).strip(), root / "opt/mesos/lib")
     shutil.copy(elasticsearch_archive(VERSION), root / f"opt/elasticsearch-{VERSION}.tar.gz")
     probing_plugin(VERSION, root / "opt")
     (root / "etc/systemd/system/story.service").write_text(UNIT)
