@@ -184,7 +184,7 @@ class Replica {
     const bool follows = is_connected && copy_->topic().can_follow(gate);
     if (is_connected) join(gate, follows);
     // Before it follows: a new filling ends what the guard knew of the one before.
-    const Verdict guarded = has_topics_ ? guard_.look(copy_->topic(), false) : Verdict();
+    Verdict guarded = has_topics_ ? guard_.look(copy_->topic(), false) : Verdict();
     const Result<void> followed = follows ? copy_->topic().follow(kTick) : Result<void>();
     if (!follows || !followed) std::this_thread::sleep_for(kTick);
     const bool is_too_new = !followed && followed.error().code == ErrorCode::kUnsupportedVersion;

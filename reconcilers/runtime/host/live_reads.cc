@@ -75,7 +75,7 @@ Result<es::Target> LiveReads::searchers_target(const state::Cluster& cluster) {
 }
 
 /// A slow search is not sent to a second node, where it would be as slow.
-void LiveReads::ask_in_turn(es::Target nodes, es::SettingRequest request,
+void LiveReads::ask_in_turn(es::Target nodes, const es::SettingRequest& request,
                             std::function<void(Result<es::RequestAnswer>)> answer) {
   es::Target first = nodes;
   first.endpoints.resize(1);

@@ -41,7 +41,8 @@ class LiveReads {
 
  private:
   Result<es::Target> searchers_target(const state::Cluster& cluster);
-  void ask_in_turn(es::Target nodes, es::SettingRequest request, std::function<void(Result<es::RequestAnswer>)> answer);
+  void ask_in_turn(es::Target nodes, const es::SettingRequest& request,
+                   std::function<void(Result<es::RequestAnswer>)> answer);
 
   const HostConfig& config_;
   const PublishedState& published_;
