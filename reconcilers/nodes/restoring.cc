@@ -92,7 +92,7 @@ model::Place place_as_before(const View& view, const UsablePlace& own, const mod
 
 std::optional<PlannedPlace> place_on_volume(const View& view, Draft& draft, const Node& node, const model::Kept& kept) {
   const auto own = find_volume(view, draft, kept);
-  const model::Resources& size = node.resources();
+  model::Resources size = size_on_kept_volume(view.cluster(), node);
   if (!own || !has_room_beside(*own, size)) {
     wait_for_volume(view, draft, node, kept);
     return std::nullopt;
@@ -100,11 +100,12 @@ std::optional<PlannedPlace> place_on_volume(const View& view, Draft& draft, cons
   const model::Place& before = kept.volume();
   const std::int64_t disk_mib = own->part == nullptr ? before.resources().disk_mib() : own->part->volume_mib;
   // A disk that was taken whole may be larger than its node asked for. Any other difference ends by a resize, later.
-  if (before.disk_source().type() == kMountDisk ? disk_mib < size.disk_mib() : disk_mib != size.disk_mib()) {
+  if (before.disk_source().type() == kMountDisk ? disk_mib < size.disk_mib() : disk_mib != size.disk_mib())
+    size.set_disk_mib(static_cast<std::uint32_t>(disk_mib));
+  if (!equal(size, node.resources())) {
     event::Event event;
     event.mutable_node_resized()->set_node(node.name());
     *event.mutable_node_resized()->mutable_resources() = size;
-    event.mutable_node_resized()->mutable_resources()->set_disk_mib(static_cast<std::uint32_t>(disk_mib));
     draft.act(action::kResizeNode, std::move(event));
     return std::nullopt;
   }

@@ -313,6 +313,46 @@ TEST_F(SecondChanceStory, AKeptVolumeOutlastsItsTimeWhileTheClusterMayNeedIt) {
   EXPECT_FALSE(is_on_disk(volume)) << world_.show();
 }
 
+/// data-3 is to start on a kept volume, and was added while its group had a size that fits nowhere.
+Scene oversized_restore() {
+  Scene scene = Scene::at_rest(3);
+  scene.cluster.mutable_spec()->mutable_node_groups(0)->set_count(4);
+  state::Node& node = *scene.cluster.add_nodes();
+  node.set_name("data-3");
+  node.set_group("data");
+  *node.mutable_resources() = scene.cluster.nodes(0).resources();
+  node.set_kept_volume(model::volume_id(World::kName, "data-9", 5));
+  model::Kept& kept = *scene.cluster.mutable_kept()->add_items();
+  kept.set_name(node.kept_volume());
+  *kept.mutable_volume()->mutable_resources() = node.resources();
+  node.mutable_resources()->set_mem_mib(1 << 30);
+  return scene;
+}
+
+TEST(KeptVolume, ItsNodeTakesTheSmallerSizeOfItsGroup) {
+  Scene scene = oversized_restore();
+  reconcile::ReservedPart& part = scene.offers.back().reserved.emplace_back();
+  part.cluster = World::kName;
+  part.place = scene.node("data-3").kept_volume();
+  part.has_volume = true;
+  part.volume_mib = part.quantities.disk_mib = scene.node("data-3").resources().disk_mib();
+  const auto actions = scene.plan().actions;
+  const auto resize = std::ranges::find(actions, action::kResizeNode, &reconcile::Action::name);
+  ASSERT_NE(resize, actions.end());
+  EXPECT_EQ(resize->events.at(0).node_resized().resources().mem_mib(), scene.node("data-0").resources().mem_mib());
+}
+
+TEST(KeptVolume, ItsPendingPodIsWithdrawnForASmallerSize) {
+  Scene scene = oversized_restore();
+  state::Node& node = scene.node("data-3");
+  *node.mutable_place() = model::unscheduled_place("kube", node.resources());
+  node.mutable_place()->set_volume_id(node.kept_volume());
+  node.set_place_status(state::PLACE_STATUS_INTENDED);
+  EXPECT_TRUE(scene.plans(action::kWithdrawPlace));
+  *node.mutable_resources() = scene.node("data-0").resources();
+  EXPECT_FALSE(scene.plans(action::kWithdrawPlace));
+}
+
 TEST_F(SecondChanceStory, ARestoredVolumeJoinsAsOneMoreNode) {
   begin();
   const std::string volume = lose_and_find("data-1");

@@ -80,6 +80,15 @@ void keep_place(Draft& draft, const state::Node& node, Time until, bool returns,
   draft.act(action::kKeepVolume, std::move(event));
 }
 
+model::Resources size_on_kept_volume(const state::Cluster& cluster, const state::Node& node) {
+  model::Resources size = node.resources();
+  if (const model::NodeGroup* group = state::find_group(cluster.spec(), node.group())) {
+    size.set_cpus_milli(std::min(size.cpus_milli(), group->resources().cpus_milli()));
+    size.set_mem_mib(std::min(size.mem_mib(), group->resources().mem_mib()));
+  }
+  return size;
+}
+
 event::Event kept_purged(const state::Cluster& cluster, const model::Kept& kept, model::Warrant warrant) {
   event::Event event;
   event.mutable_kept_purged()->set_name(kept.name());

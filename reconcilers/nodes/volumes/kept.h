@@ -17,6 +17,10 @@ void keep_place(Draft& draft, const state::Node& node, Time until, bool returns,
 event::Event kept_purged(const state::Cluster& cluster, const model::Kept& kept, model::Warrant warrant);
 event::Event kept_ended(const std::string& name, std::string why);
 
+/// With no more CPU and memory than its group has now. The node can start on one machine only and nothing replaces it
+/// before that, so a smaller size would otherwise never reach it.
+model::Resources size_on_kept_volume(const state::Cluster& cluster, const state::Node& node);
+
 /// A restored log does not know what was undeleted or restored since. So what it keeps is kept for `keep_for` at
 /// least, once after each `restore`.
 std::vector<event::Event> prolonged_after(const event::Event& restore, const state::Cluster& cluster, Time now,

@@ -10,6 +10,7 @@
 #include "core/state/kept.h"
 #include "reconcilers/nodes/placement/usable_place.h"
 #include "reconcilers/nodes/placement/zone_spread.h"
+#include "reconcilers/nodes/volumes/kept.h"
 
 namespace esaas::reconcile {
 namespace {
@@ -19,7 +20,10 @@ using state::Node;
 bool is_still_wanted(const View& view, const Node& node) {
   if (!state::shall_run(view.cluster(), node)) return false;
   // A kept volume is where it is, and as large as it is.
-  if (node.create_operation().empty()) return node.kept_volume() == node.place().volume_id();
+  if (node.create_operation().empty()) {
+    return node.kept_volume() == node.place().volume_id() &&
+           equal(node.resources(), size_on_kept_volume(view.cluster(), node));
+  }
   const model::NodeGroup* group = state::find_group(view.cluster().spec(), node.group());
   return !node.removing() && !node.has_kept_volume() && !state::is_elsewhere(view.cluster(), node) &&
          !node.place().has_outdated() && group != nullptr && equal(node.resources(), group->resources());
