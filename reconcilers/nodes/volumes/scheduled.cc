@@ -19,7 +19,7 @@ using state::Node;
 
 bool is_still_wanted(const View& view, const Node& node) {
   if (!state::shall_run(view.cluster(), node)) return false;
-  // A kept volume is where it is, and as large as it is.
+  // A kept volume cannot move or change its size, but its node can take less CPU and memory.
   if (node.create_operation().empty()) {
     return node.kept_volume() == node.place().volume_id() &&
            equal(node.resources(), size_on_kept_volume(view.cluster(), node));
