@@ -1,6 +1,7 @@
 #pragma once
 // Reads and writes the documents of one index in batches. An incomplete answer is always an error.
 
+#include <atomic>
 #include <functional>
 #include <optional>
 #include <string>
@@ -34,6 +35,7 @@ struct Place {
   std::string preference = {};  ///< which shard copies are searched
   std::string stream = {};      ///< the data stream that the index backs
   bool is_write_index = false;  ///< of that stream
+  std::atomic<std::int64_t>* applied = nullptr;  ///< if set, it counts the writes and deletes that the index accepts
 };
 
 inline constexpr std::int64_t kPageMax = 2000;

@@ -101,22 +101,24 @@ struct IndexPass : PassContext {
     return {};
   }
 
-  /// Changes the index's checkpoint, and returns the target's activity that it notes.
-  Result<IndexActivity> note_progress(const Followed& followed, const std::function<void(Checkpoint&)>& change) const {
+  /// Changes the index's checkpoint, and returns the target's operations that it notes. Those beyond the `applied` ones
+  /// of this pass are a client's. They are left out, so that the next pass finds them.
+  Result<std::int64_t> note_progress(const Followed& followed, std::int64_t applied,
+                                     const std::function<void(Checkpoint&)>& change) const {
     const std::string& name = followed.target.name;
     ESAAS_TRY(Checkpoint checkpoint, read_checkpoint(receipts(), name));
     ESAAS_TRY(auto activity, read_activity(to, path_of(name)));
     checkpoint = {.source_uuid = followed.source.uuid,
                   .target_uuid = followed.target.uuid,
                   .operations = checkpoint.operations,
-                  .target_operations = activity[name].operations()};
+                  .target_operations = std::min(activity[name].operations(), followed.target_operations + applied)};
     change(checkpoint);
     ESAAS_CHECK(write_checkpoint(receipts(), name, checkpoint));
-    return activity[name];
+    return checkpoint.target_operations;
   }
 
-  Result<void> note_filling(const Followed& followed, const CopiedShards& shards) const {
-    ESAAS_CHECK(note_progress(followed, [&](Checkpoint& checkpoint) {
+  Result<void> note_filling(const Followed& followed, std::int64_t applied, const CopiedShards& shards) const {
+    ESAAS_CHECK(note_progress(followed, applied, [&](Checkpoint& checkpoint) {
       checkpoint.shards = shards;
       checkpoint.is_filling = !shards.empty();
     }));
@@ -144,9 +146,11 @@ struct IndexPass : PassContext {
     for (const auto& [other, each] : known.indices) room -= std::min(room, each.progress.bytes());
     const bool renames = renames_type(followed.target);
     const std::string type = renames ? followed.source.sole_type() : "";
-    ESAAS_TRY(const Place target,
+    ESAAS_TRY(Place target,
               place_of(to, followed.target,
                        renames ? definitions(followed.notes).type_for(type, followed.source, followed.target) : ""));
+    std::atomic<std::int64_t> applied = 0;
+    target.applied = &applied;
     const Mirror mirror{
         .source = {from, followed.source.name, type},
         .target = target,
@@ -162,7 +166,7 @@ struct IndexPass : PassContext {
           if (!shards.empty() && !is_slowed) {
             ESAAS_TRY(is_slowed, slow_refreshes(followed));
           }
-          return note_filling(followed, shards);
+          return note_filling(followed, applied, shards);
         }};
     auto mirrored = mirror_documents(mirror, activity, followed.progress, pass);
     if (mirrored && is_slowed) mirrored = restore_settings(followed);
@@ -171,7 +175,7 @@ struct IndexPass : PassContext {
     if (unanswered) followed.shrink_pages(mirror.page);
     ESAAS_CHECK(mirrored);
     followed.page_max = std::min(kPageMax, followed.page_max + followed.page_max / 8 + 1);
-    ESAAS_TRY(followed.target_activity, note_progress(followed, [&](Checkpoint& checkpoint) {
+    ESAAS_TRY(followed.target_operations, note_progress(followed, applied, [&](Checkpoint& checkpoint) {
                 checkpoint.operations = 0;
                 for (const auto& [number, shard] : activity.shards)
                   checkpoint.operations +=
@@ -189,7 +193,7 @@ struct IndexPass : PassContext {
     const bool is_of_these =
         checkpoint.source_uuid == followed.source.uuid && checkpoint.target_uuid == followed.target.uuid;
     followed.progress = is_of_these ? recall(checkpoint, to, on_target) : Progress();
-    followed.target_activity = on_target;
+    followed.target_operations = on_target.operations();
     return {};
   }
 
@@ -208,7 +212,7 @@ struct IndexPass : PassContext {
     if (existing != nullptr) ESAAS_CHECK(leftovers().check_not_kept(*existing));
     if (existing != nullptr) ESAAS_CHECK(check_primaries(*existing, on_target, "target"));
     // Somebody else wrote to the target, or a failed pass did.
-    if (on_target.operations() != followed.target_activity.operations()) followed.progress = {};
+    if (on_target.operations() != followed.target_operations) followed.progress = {};
     Blocks blocks;
     if (existing != nullptr && is_same_definition(source, followed.source) &&
         is_same_definition(*existing, followed.target)) {
@@ -219,7 +223,8 @@ struct IndexPass : PassContext {
       if (unanswered) followed.shrink_pages(page);
       ESAAS_CHECK(defined);
     }
-    if (!followed.progress.is_checked) ESAAS_CHECK(resume(followed, on_target));
+    const bool is_replaced = existing != nullptr && existing->uuid != followed.target.uuid;
+    if (!followed.progress.is_checked) ESAAS_CHECK(resume(followed, is_replaced ? IndexActivity() : on_target));
     if (!followed.progress.is_checked || !followed.progress.covers(from, activity)) {
       ESAAS_CHECK(change_blocks(to, followed.target.name, std::exchange(blocks, {}), {}));
       ESAAS_CHECK(copy_documents(followed, activity));

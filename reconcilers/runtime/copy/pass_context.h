@@ -19,7 +19,7 @@ namespace esaas::copy {
 struct Followed {
   Index source;  ///< the two definitions when they were last made equal
   Index target;
-  IndexActivity target_activity;  ///< after the copier's last write
+  std::int64_t target_operations = 0;  ///< those that the copier knows of; any more are a client's
   Progress progress;
   Notes notes;
   std::int64_t page_max = kPageMax;

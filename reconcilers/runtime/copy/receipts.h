@@ -55,7 +55,7 @@ struct Checkpoint {
 
   // From these a new Copier goes on.
   CopiedShards shards = {};             ///< of the source, as far as they are copied
-  std::int64_t target_operations = -1;  ///< how many the follower's index had taken by then
+  std::int64_t target_operations = -1;  ///< how many of the follower's index the copier knew of
   std::uint64_t documents = 0;
   bool is_filling = false;  ///< the first copy is under way
 };

@@ -46,7 +46,10 @@ struct Round {
     if (status / 100 == 2 && change.verb == Verb::kCreate && text_at(item, {"_index"}) != place.index)
       return fail(ErrorCode::kConflict, "data stream " + place.stream + " rolled over on the target during the pass");
     if (status / 100 == 2 && change.verb == Verb::kUpsert) again.push_back({change.document, Verb::kReplace});
-    if (status / 100 == 2 || (change.verb == Verb::kDelete && status == 404 && error.empty())) return {};
+    if (status / 100 == 2 || (change.verb == Verb::kDelete && status == 404 && error.empty())) {
+      if (place.applied != nullptr) ++*place.applied;
+      return {};
+    }
     if (status == 400) {
       return refuse_index(
           place.index, "the target rejects document " + change.document->id + " (" + error + "); change or delete it");

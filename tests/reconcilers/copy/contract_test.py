@@ -21,6 +21,7 @@ QUERIES = [
     {"path": "/cheap/_search", "body": {"sort": ["n"], "from": 3}},
     {"path": "/shop/_search", "body": {"aggs": {"t": {"terms": {"field": "tag"}}, "s": {"sum": {"field": "n"}}}}},
 ]
+REQUESTS_OF_A_PASS_MAX = 60
 
 
 def same(actual: Any, expected: Any) -> None:
@@ -122,6 +123,7 @@ def changes(link: Link) -> None:
         delete(a, f"moves?routing={routing}")
         put(a, f"moves?routing={routing + 1}", {"n": 1})
         settle(link)
+    same((link.call("pass")["written"], link.requests), (0, 5))  # its own writes were not taken for a client's
     delete(b, "10")
     for value in (1, "text"):
         a.send("DELETE", "/again")
@@ -417,6 +419,34 @@ def direct_write_that_breaks_the_mapping(link: Link) -> None:
     same(direct_records(link.source), {("mixed", "own", '{"m": 1}')})
 
 
+def direct_write_during_a_pass(link: Link) -> None:
+    """Before whichever request of a pass a client writes to the follower, the next pass has kept the write."""
+    a, b = link.source, link.target
+    create(a, "busy", {})
+    for number in range(REQUESTS_OF_A_PASS_MAX):
+        put(a, str(number), {"n": 0}, "busy")
+    settle(link)
+    kept = set()
+
+    def writing_before(request: int) -> Transport:
+        def transport(node: Node, method: str, path: str, body: str) -> tuple[int, str]:
+            if link.requests == request:
+                put(b, str(request), {"n": -1}, "busy")
+            return node.send(method, path, body)
+        return transport
+
+    for request in range(REQUESTS_OF_A_PASS_MAX):
+        put(a, "own", {"n": request}, "busy")
+        link.call("pass", writing_before(request))
+        if link.requests <= request:
+            return
+        kept.add(("busy", str(request), '{"n": -1}'))
+        link.call("pass")
+        same(kept ^ direct_records(a), set())
+        settle(link)
+    raise AssertionError("the end of a pass was not reached")
+
+
 def copies_deleted_before_the_switch(link: Link) -> None:
     """A red follower cannot take over, so a person deletes its red indices. One of them is being copied anew."""
     former, leader = link.source, link.target
@@ -585,8 +615,8 @@ def story(driver: str, a: Node, b: Node) -> None:
         clear(node)
     index_made_anew(Link(driver, a, b))
     records_that_never_started(Link(driver, a, b))
-    for step in (left_out_of_the_last_pass, direct_write_that_breaks_the_mapping, read_only_before_a_refresh,
-                 copies_deleted_before_the_switch, red_former_source):
+    for step in (left_out_of_the_last_pass, direct_write_that_breaks_the_mapping, direct_write_during_a_pass,
+                 read_only_before_a_refresh, copies_deleted_before_the_switch, red_former_source):
         for node in (a, b):
             clear(node)
         step(Link(driver, a, b))
