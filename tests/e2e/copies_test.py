@@ -1,7 +1,7 @@
 """copies_test.py ESAAS life|standby: copies of real clusters behind one address.
 
-life: a cluster goes from Elasticsearch 2.3.3 to OpenSearch 3.3, back and forth again, and on to Elasticsearch 9.2, where it is
-secured. A client writes to the same address all the way. The agents' Java is too old for OpenSearch 3.3, so they download one.
+life: a cluster goes from Elasticsearch 2.3.3 to OpenSearch 3.5, back and forth again, and on to Elasticsearch 9.2, where it is
+secured. A client writes to the same address all the way. The agents' Java is too new for Elasticsearch 2, so they download one.
 standby: a secured standby takes over by itself, and the writes that it never got are counted.
 """
 
@@ -47,15 +47,16 @@ class Copied(Killing):
 
 def offer_java_as_download(esaas):
     archive = esaas.root / "java.tar.gz"
-    subprocess.run(["tar", "-c", "-I", "gzip --fast", "--exclude=*.jsa", "--exclude=src.zip", "-f", archive, "-C", java_home(SECOND),
+    subprocess.run(["tar", "-c", "-I", "gzip --fast", "--exclude=*.jsa", "--exclude=src.zip", "-f", archive, "-C", java_home(FIRST),
                     "./bin", "./conf", "./lib", "./release"], check=True)
-    keys = f'"{java_home()}"\njava_uri = "file://{archive}"\njava_sha256 = "{hashlib.sha256(archive.read_bytes()).hexdigest()}"'
+    keys = f'"{java_home(SECOND)}"\njava_uri = "file://{archive}"\njava_sha256 = "{hashlib.sha256(archive.read_bytes()).hexdigest()}"'
     file = esaas.root / "esaas.toml"
-    file.write_text(file.read_text().replace(f'"{java_home(SECOND)}"', keys, 1))
+    file.write_text(file.read_text().replace(f'"{java_home(FIRST)}"', keys, 1))
 
 
 def life(esaas):
     old = Copied(esaas, "old").create_of(FIRST, 2)
+    assert os.readlink(f"/proc/{old.pids()['data-0']}/exe").startswith(str(esaas.root)), "its Java was downloaded"
     old.do("proxies", "--count", "1")
     address = old.endpoint()
     writer = AnyEngineWriter(lambda: [address], pause=0.05)
@@ -67,7 +68,6 @@ def life(esaas):
     assert "supports no upgrade" in refused.stderr and "esaas cluster follower create" in refused.stderr, refused
 
     new = Copied(esaas, "new").create_of("OpenSearch-3.5.0", 1)
-    assert os.readlink(f"/proc/{new.pids()['data-0']}/exe").startswith(str(esaas.root)), "its Java was downloaded"
     stopped = new.do("copy old", check=False).stdout
     assert "1 of 2 queries" in stopped and "filtered" in stopped and "4711" not in stopped, stopped
     new.report(stopped.strip())
