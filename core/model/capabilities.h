@@ -18,6 +18,8 @@ inline constexpr Engines kUnsetSettings{since({5}), kAllVersions};
 inline constexpr Engines kForgetFilters{since({6}), kAllVersions};
 inline constexpr Engines kLimitShardsPerNode{since({7}), kAllVersions};
 inline constexpr Engines kSyncedFlush{before({8})};
+/// The times of TCP keepalive can be set for HTTP connections. Java 8 ignores them.
+inline constexpr Engines kTuneKeepAlive{since({7, 4}), kAllVersions};
 
 // ---- Memory of a node with all bundled modules (node_memory.h) ----
 inline constexpr Engines kNeedOneGib{since({7}), kAllVersions};

@@ -1,12 +1,15 @@
 """copy_direct_test.py ESAAS VERSION: clients that use the nodes of a cluster, and so are not moved by a switch.
 
 The former source refuses their writes for as long as they are there, and previews and a hold tell of them. Without such clients
-it follows at once. One that appears later has it blocked again.
+it follows at once. One that appears later has it blocked again. One whose machine dies does not hold it for long.
 """
 
 import contextlib
+import ctypes
 import http.client
 import json
+import socket
+import struct
 import sys
 import time
 
@@ -15,6 +18,8 @@ from engines import named
 from followers import installed, operation_in, pair, says
 
 RULE = "direct_clients_are_seen"
+SO_ATTACH_FILTER = 26
+BPF_RETURN = 0x06
 
 
 class KeepingWriter(Writer):
@@ -38,6 +43,12 @@ def connection_to(address):
     connection = http.client.HTTPSConnection(address, context=tls) if tls else http.client.HTTPConnection(address)
     connection.connect()
     return connection
+
+
+def go_silent(connection):
+    """Like a dead machine, the client answers nothing and closes nothing: a socket filter drops all that arrives."""
+    drop_all = ctypes.create_string_buffer(struct.pack("HBBI", BPF_RETURN, 0, 0, 0))
+    connection.sock.setsockopt(socket.SOL_SOCKET, SO_ATTACH_FILTER, struct.pack("HP", 1, ctypes.addressof(drop_all)))
 
 
 def refuses(cluster, index):
@@ -117,13 +128,27 @@ def late_writer(a, b):
     b.report("with an override it follows although a client is connected, and the acknowledged writes are kept")
 
 
+def dead_client(a, b):
+    with contextlib.closing(connection_to(a.known[0])) as connection:
+        connection.request("GET", "/orders/_search", headers=getattr(a.known[0], "headers", {}))
+        connection.getresponse().read()
+        b.has_switched(a, b.do("switch"))
+        says(held(a), "If a connection from a dead machine stays open, restart a.")
+        go_silent(connection)
+        if a.esaas.version.startswith("2."):
+            a.do("restart")
+        a.esaas.wait("the dead client no longer counts", lambda: RULE not in a.holds(), timeout=240)
+        a.follows(b)
+    a.report("it follows although a client has died with an open connection")
+
+
 def main():
     version = named(sys.argv[2])
     with installed(sys.argv[1], "127.0.87.11" if version.startswith("2.") else "127.0.87.21", version) as esaas:
         a, b = pair(esaas, version, version)
         if version.startswith("8."):  # it refuses legacy templates beside this one
             a.ask("/_index_template/all", {"index_patterns": ["*"], "priority": 7}, "PUT")
-        for step in (direct_writer, without_direct_clients, late_writer):
+        for step in (direct_writer, without_direct_clients, late_writer, dead_client):
             step(a, b)
 
 

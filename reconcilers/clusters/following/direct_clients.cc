@@ -59,11 +59,15 @@ std::string why_it_stays_blocked(const state::Cluster& former, const DirectClien
                           : clients.connections > 0
                               ? fmt::format("Open connections of clients: {}.", clients.connections)
                               : "They keep no connection open.";
+  const std::string if_dead =
+      clients.connections > 0
+          ? fmt::format(" If a connection from a dead machine stays open, restart {}.", former.name())
+          : "";
   return fmt::format(
       "Clients still use the nodes of {0}, so it refuses writes and does not follow {1} yet. {2} Point them to the "
-      "address, or restart them.\nTo follow anyway, override this rule for: esaas cluster follower create {1} {0} "
+      "address, or restart them.{3}\nTo follow anyway, override this rule for: esaas cluster follower create {1} {0} "
       "--standby",
-      former.name(), former.following().source(), who);
+      former.name(), former.following().source(), who, if_dead);
 }
 
 }  // namespace esaas::reconcile

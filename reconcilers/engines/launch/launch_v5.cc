@@ -62,6 +62,12 @@ NodeSettings LaunchDialectV5::settings(const LaunchInput& input, const Artifact&
   const NodeSettings discovery = discovery_settings(input, artifact);
   settings.insert(settings.end(), discovery.begin(), discovery.end());
   settings.emplace_back(transport_port_key(), std::to_string(input.place.transport_port()));
+  // With the kernel's defaults, a client on a dead machine counts as connected for over two hours, and so long a former
+  // source would not follow. These end its connection after two minutes.
+  if (can::kTuneKeepAlive.contains(input.version)) {
+    settings.insert(settings.end(),
+                    {{"http.tcp.keep_idle", "60"}, {"http.tcp.keep_interval", "10"}, {"http.tcp.keep_count", "6"}});
+  }
   if (const std::uint32_t awaited = awaited_data_nodes(input); awaited != 0)
     settings.emplace_back("gateway.recover_after_data_nodes", std::to_string(awaited));
   const NodeSettings secured = input.secure ? security_settings() : NodeSettings();

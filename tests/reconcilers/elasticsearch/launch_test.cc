@@ -185,10 +185,20 @@ TEST(LaunchText, Tells7xWhoElectsTheFirstMasterOnlyWhenThereWasNone) {
             "exec \"$home\"/bin/elasticsearch -Ecluster.name='search' -Enode.name='data-0' "
             "-Enetwork.host='127.0.1.1' -Ehttp.port='31000' -Epath.data=\"$volume\" -Epath.logs=\"$PWD\"'/logs' "
             "-Enode.master='true' -Enode.data='true' "
-            "-Ediscovery.seed_hosts='127.0.1.1:31001,127.0.1.2:31001,127.0.1.3:31001' -Etransport.port='31001'");
+            "-Ediscovery.seed_hosts='127.0.1.1:31001,127.0.1.2:31001,127.0.1.3:31001' -Etransport.port='31001' "
+            "-Ehttp.tcp.keep_idle='60' -Ehttp.tcp.keep_interval='10' -Ehttp.tcp.keep_count='6'");
   seven.initial_master_nodes = {"data-0", "data-1", "data-2"};
   EXPECT_THAT(command_of(seven, "7.17.28"), HasSubstr(" -Ecluster.initial_master_nodes='data-0,data-1,data-2'"));
   EXPECT_THAT(command_of(seven, "6.8.23"), Not(HasSubstr("initial_master_nodes")));
+}
+
+TEST(LaunchText, SetsKeepAliveTimesOnlyWhereTheEngineKnowsThem) {
+  Catalogue known = catalogue();
+  for (const char* version : {"7.3.2", "7.4.0", "opensearch-1.3.20"}) known.artifacts[version].uri = "file:///a.tar.gz";
+  for (const char* version : {"2.3.3", "6.8.23", "7.3.2"})
+    EXPECT_THAT(command_of(input(), version, known), Not(HasSubstr("http.tcp."))) << version;
+  for (const char* version : {"7.4.0", "opensearch-1.3.20"})
+    EXPECT_THAT(command_of(input(), version, known), HasSubstr("-Ehttp.tcp.keep_idle='60'")) << version;
 }
 
 TEST(LaunchText, TakesTheSerialCollectorOnlyWhereTheBootstrapChecksDoNotLook) {
