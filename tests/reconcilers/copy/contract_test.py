@@ -506,7 +506,8 @@ def no_pass_into_the_leader(old: Link) -> None:
     before = content(old.target)
     for forgets in (False, True):  # after a detach only its missing receipts tell
         if forgets:
-            old.target.ask("DELETE", "/_template/esaas-copy-leads")
+            kind = "_component_template" if old.target.api >= 8 else "_template"
+            old.target.ask("DELETE", f"/{kind}/esaas-copy-leads")
         refusal = Link(old.driver, old.source, old.target).attempt("pass", has_receipts=forgets)
         assert "would erase its writes" in str(refusal), refusal
     same(content(old.target) ^ before, set())
@@ -630,6 +631,7 @@ def clear(node: Node) -> None:
         ".esaas-copy",
         "_template/logs",
         "_template/esaas-copy-*",
+        "_component_template/esaas-copy-*",
         "_index_template/own",
     ):
         node.send("DELETE", f"/{name}")
