@@ -218,9 +218,29 @@ TEST(Leaving, AnUnseenNodeGetsAnotherStartIfItsAgentsDrainEndedTheSecond) {
   };
   EXPECT_TRUE(may_have_joined()) << "it runs";
   node.mutable_task()->set_state(model::TASK_STATE_KILLED);
+  node.mutable_task()->set_state_since_at_us(to_us(scene.now));  // after the cluster turned red
   EXPECT_FALSE(may_have_joined());
   node.mutable_task()->set_reason("REASON_AGENT_DRAINING");
   EXPECT_TRUE(may_have_joined());
+}
+
+TEST(Leaving, AnUnseenNodeThatFailedDuringAnOutageGetsAnotherStartIfTheClusterReturnsRed) {
+  Scene scene = Scene::at_rest(3);
+  state::Node& node = scene.node("data-2");
+  node.set_ever_joined(false);
+  node.set_failures(3);
+  node.mutable_task()->set_joined(false);
+  node.mutable_task()->set_state(model::TASK_STATE_FAILED);
+  const auto may_have_joined = [&](model::HealthStatus status, Duration failed_after_answer) {
+    scene.observation.health.set_status(status);
+    scene.cluster.mutable_health()->set_status(status);
+    node.mutable_task()->set_state_since_at_us(
+        to_us(from_us(scene.cluster.health_since_at_us()) + failed_after_answer));
+    const reconcile::Input input = scene.input();
+    return reconcile::may_have_joined_unseen(reconcile::View(input), node);
+  };
+  EXPECT_TRUE(may_have_joined(model::HEALTH_STATUS_RED, -std::chrono::seconds{1}));
+  EXPECT_FALSE(may_have_joined(model::HEALTH_STATUS_RED, std::chrono::seconds{1})) << "that start has failed too";
 }
 
 TEST(Leaving, TheOnlyNodeIsReplacedThoughItsReplicasNeverHadRoom) {

@@ -30,6 +30,15 @@ Time silent_despite_masters_since(const View& view) {
   return from_us(operation == nullptr ? since_us : std::max(since_us, operation->started_at_us()));
 }
 
+/// Failures during an outage of the whole cluster say nothing about the node. So it waits a while for the cluster's
+/// answer, and then gets one more start.
+bool has_failed_before_answer(const View& view, const Node& node) {
+  if (!is_stopped(node) || node.failures() == 0 || node.task().kill_intended()) return false;
+  if (view.cluster().health().status() == model::HEALTH_STATUS_UNKNOWN)
+    return view.now() < silent_despite_masters_since(view) + view.settings().unanswered_max;
+  return node.task().state_since_at_us() < view.cluster().health_since_at_us();
+}
+
 }  // namespace
 
 bool shows_every_shard(const View& view) { return view.is_known_and_not_red() && view.fresh()->closed_indices.empty(); }
@@ -39,7 +48,8 @@ std::optional<Refusal> refuse_unseen(const View& view) {
 }
 
 bool may_have_joined_unseen(const View& view, const Node& node) {
-  if (node.ever_joined() || !has_another_try(node) || !view.holds_data(node)) return false;
+  if (node.ever_joined() || !view.holds_data(node)) return false;
+  if (!has_another_try(node) && !has_failed_before_answer(view, node)) return false;
   if (view.fresh() == nullptr) return refuse_unseen(view).has_value();
   return !shows_every_shard(view) || (is_stopped(node) && !view.answers_without(node));
 }
