@@ -135,6 +135,16 @@ TEST_F(KubernetesServices, AProxyIsAskedWhetherItServesAndOutlivesItsRemovalFrom
   EXPECT_EQ(number_at(pod_of(node), {"spec", "terminationGracePeriodSeconds"}), 605);
 }
 
+TEST_F(KubernetesServices, TheOnlyProxyStopsQuicklyWhoeverDeletesItsPod) {
+  state::Node& node = add_proxy(books_);
+  books_.mutable_spec()->mutable_node_groups(0)->set_count(1);
+  books_.set_phase(state::CLUSTER_PHASE_RUNNING);
+  EXPECT_EQ(number_at(pod_of(node), {"spec", "terminationGracePeriodSeconds"}), 35);
+  EXPECT_EQ(grace_for_stop(books_, node), std::chrono::seconds{30});
+  node.set_removing(true);
+  EXPECT_EQ(grace_for_stop(books_, node), std::chrono::seconds{605}) << "its successor serves";
+}
+
 TEST_F(KubernetesServices, ItLastsUntilTheLastProxyOrTheClusterIsGone) {
   settle("books");
   add_proxy(books_);

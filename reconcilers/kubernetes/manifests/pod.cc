@@ -7,6 +7,7 @@
 #include <boost/json/serialize.hpp>
 
 #include "core/state/node_facts.h"
+#include "core/state/proxies.h"
 #include "reconcilers/companions/haproxy/launch.h"
 #include "reconcilers/kubernetes/manifests/affinity.h"
 #include "reconcilers/kubernetes/manifests/overlay.h"
@@ -120,16 +121,33 @@ json::object counted_restarts() {
   return {{"name", "counted"}, {"downwardAPI", json::object{{"items", items}}}};
 }
 
+constexpr std::uint32_t kUnroutedWithinS = 5;
+
 /// Services, balancers and proxies learn of a deletion a moment later, so the task goes on serving for that long.
 /// Returns those seconds.
 std::uint32_t add_pause_before_stop(json::object& container) {
-  constexpr std::uint32_t kUnroutedWithinS = 5;
   const json::object pause{{"sleep", json::object{{"seconds", kUnroutedWithinS}}}};
   container["lifecycle"] = json::object{{"preStop", pause}};
   return kUnroutedWithinS;
 }
 
+/// For a deletion that is not the controller's. The address is down while the only proxy stops, and a kubelet does not
+/// shorten a grace period that has begun.
+std::uint32_t default_grace_s(const state::Cluster& cluster, const state::Node& node, const model::LaunchSpec& launch) {
+  const model::NodeGroup* group = state::find_group(cluster.spec(), node.group());
+  if (group != nullptr && state::is_proxy(*group) && group->count() <= 1)
+    return state::kShortProxyGrace / std::chrono::seconds{1};
+  // With 0 the API server would forget the Pod before its process has ended.
+  return std::max((launch.kill_grace_ms() + 999) / 1000, 1U);
+}
+
 }  // namespace
+
+std::optional<Duration> grace_for_stop(const state::Cluster& cluster, const state::Node& node) {
+  if (program_of(cluster, node) != "proxy") return std::nullopt;
+  return state::shortened_proxy_grace(cluster, node)
+      .value_or(std::chrono::seconds{kUnroutedWithinS + haproxy::kRequestTimeoutS});
+}
 
 std::string digest_of(const Owner& owner, const json::object& affinity) {
   const json::object added = overlay_part(owner.options, owner.cluster.tenant(), "pod");
@@ -196,8 +214,7 @@ json::object task_manifest(const PodSubject& subject, const model::LaunchSpec& l
     spec["restartPolicy"] = "OnFailure";
     annotations_in(manifest)[kRestartsAnnotation] = "0";
   }
-  // With 0 the API server would forget the Pod before its process has ended.
-  spec["terminationGracePeriodSeconds"] = pause_s + std::max((launch.kill_grace_ms() + 999) / 1000, 1U);
+  spec["terminationGracePeriodSeconds"] = pause_s + default_grace_s(subject.owner.cluster, node, launch);
   return with_overlay(subject.owner, Kind::kPod, std::move(manifest));
 }
 

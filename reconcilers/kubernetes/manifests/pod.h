@@ -26,6 +26,9 @@ boost::json::object task_manifest(const PodSubject& subject, const model::Launch
 boost::json::object secret_manifest(const Owner& owner, const state::Node& node, const model::LaunchSpec& launch,
                                     Kind holder_kind, const Meta* holder);
 
+/// The grace period with which the controller stops the node's Pod. Empty: the Pod's own.
+std::optional<Duration> grace_for_stop(const state::Cluster& cluster, const state::Node& node);
+
 /// Of what decides where a Pod may run.
 std::string digest_of(const Owner& owner, const boost::json::object& affinity);
 

@@ -8,7 +8,6 @@
 #include "core/state/following.h"
 #include "core/state/isolation.h"
 #include "core/state/node_facts.h"
-#include "core/state/proxies.h"
 #include "reconcilers/kubernetes/manifests/affinity.h"
 #include "reconcilers/kubernetes/manifests/place.h"
 #include "reconcilers/kubernetes/manifests/pod.h"
@@ -325,7 +324,7 @@ void kill_task(Round& round, const std::string& task_id, bool is_repeated) {
   round.launches.erase(task_id);
   const state::Cluster* cluster = round.fleet().find_cluster(round.cluster);
   const state::Node* node = cluster == nullptr ? nullptr : state::find_node_by_task(*cluster, task_id);
-  const auto grace = node == nullptr ? std::nullopt : state::shortened_proxy_grace(*cluster, *node);
+  const auto grace = node == nullptr ? std::nullopt : grace_for_stop(*cluster, *node);
   const bool is_member = node != nullptr && state::is_joined(*node);
   const Writes::By by = is_member ? way_to_stop(round, *cluster, is_repeated) : Writes::By::kDeletion;
   for (const Pod* pod : round.cache.pods.of(round.cluster + ".")) {
