@@ -217,7 +217,8 @@ bool wants_launch(const View& view, const Node& node) {
   if (!is_reserved(node) || !is_stopped(node)) return false;
   if (!state::shall_run(view.cluster(), node) && !starts_before_stop(view, node)) return false;
   if (is_given_up(node) || (swaps_its_volume(node) && node.task().kill_intended())) return false;
-  if (keeps_from_launch(node) || (state::is_released(view.cluster()) && !view.is_proxy(node))) return false;
+  if (keeps_from_launch(node)) return false;
+  if (state::is_released(view.cluster()) && !view.is_proxy(node) && !view.has_kind(node)) return false;
   return !node.removing() || must_start_again(view, node);
 }
 

@@ -12,6 +12,7 @@
 #include "reconcilers/clusters/operations/goal.h"
 #include "reconcilers/clusters/operations/progress.h"
 #include "reconcilers/fleet/preview/agent_work.h"
+#include "reconcilers/nodes/launching.h"
 #include "reconcilers/nodes/leaving.h"
 #include "reconcilers/nodes/node_set.h"
 #include "reconcilers/nodes/proxies/servers.h"
@@ -643,6 +644,24 @@ TEST(Companions, AProxyThatWasToldToStopServesNobody) {
   LeavingProxy leaving;
   leaving.scene.node("proxy-0").mutable_task()->set_kill_intended(true);
   EXPECT_EQ(leaving.plan(reconcile_leaving).holds.at(0).rule, rule::kAnotherProxyServes);
+}
+
+TEST(Companions, AReleasedClusterStartsItsProxiesAndCompanionsAgainButNoNode) {
+  Beside beside;
+  Scene& scene = beside.scene;
+  add_group(scene, "exporter", model::NODE_ROLE_COMPANION, 1);
+  scene.cluster.mutable_spec()->mutable_node_groups()->rbegin()->mutable_companion()->set_kind("exporter");
+  add_node(scene, "exporter", "exporter-0", 31000);
+  scene.cluster.mutable_following()->set_source("other");
+  scene.cluster.mutable_following()->set_stage(model::COPY_STAGE_RELEASED);
+  const auto starts_again = [&](const char* name) {
+    scene.node(name).mutable_task()->set_state(model::TASK_STATE_KILLED);
+    const Input input = scene.input();
+    return wants_launch(View(input), scene.node(name));
+  };
+  EXPECT_TRUE(starts_again("proxy-0"));
+  EXPECT_TRUE(starts_again("exporter-0"));
+  EXPECT_FALSE(starts_again("data-0"));
 }
 
 TEST(Companions, AProxyHasItsWholeGraceOnlyWhileAnotherServes) {
