@@ -31,10 +31,10 @@ using Documents = std::vector<Document>;
 struct Place {
   const Side& side;
   std::string index;
-  std::string type = {};        ///< if set, it replaces the type of the documents in requests
-  std::string preference = {};  ///< which shard copies are searched
-  std::string stream = {};      ///< the data stream that the index backs
-  bool is_write_index = false;  ///< of that stream
+  std::string type = {};                         ///< if set, it replaces the type of the documents in requests
+  std::string preference = {};                   ///< which shard copies are searched
+  std::string stream = {};                       ///< the data stream that the index backs
+  bool is_write_index = false;                   ///< of that stream
   std::atomic<std::int64_t>* applied = nullptr;  ///< if set, it counts the writes and deletes that the index accepts
 };
 
