@@ -13,7 +13,7 @@ bool shows_every_shard(const View& view);
 /// A cluster that has formed is silent: who has joined it since, and what they took, is not known.
 std::optional<Refusal> refuse_unseen(const View& view);
 
-/// Its first task ended unseen, and the cluster is red, silent, or has not yet answered without it.
+/// A task of it ended unseen, it has a start left, and the cluster is red, silent, or has not yet answered without it.
 bool may_have_joined_unseen(const View& view, const state::Node& node);
 
 /// It is drained, but files of shards that have moved on may be left, which this engine would make primaries.
