@@ -9,6 +9,7 @@ failure half-way. Agents have addresses of their own below 127/8, so ports never
 """
 
 import base64
+import contextlib
 import json
 import os
 import shutil
@@ -324,12 +325,12 @@ class MesosLab:
 
     def end_containers(self, agent=None):
         """With all below them, children of children included."""
-        doomed = [pid for container in self.containers(agent) for pid in (container, *descendants(container))]
-        for pid in doomed:
-            try:
-                os.kill(pid, signal.SIGKILL)
-            except ProcessLookupError:
-                pass
+        doomed = set()
+        # All are stopped first: a process that forks after the listing would leave a child that nobody finds.
+        while found := {pid for container in self.containers(agent) for pid in (container, *descendants(container))} - doomed:
+            signal_all(found, signal.SIGSTOP)
+            doomed |= found
+        signal_all(doomed, signal.SIGKILL)
         wait_until(lambda: not any(is_alive(pid) for pid in doomed), "the containers have ended", 10)
 
     # --- the operator's API ---
@@ -370,6 +371,12 @@ def is_alive(pid):
     except OSError:
         return False
     return state != "Z"
+
+
+def signal_all(pids, number):
+    for pid in pids:
+        with contextlib.suppress(ProcessLookupError):
+            os.kill(pid, number)
 
 
 def descendants(pid):
