@@ -10,6 +10,7 @@
 #include "core/state/node_files.h"
 #include "core/state/outside.h"
 #include "reconcilers/before7/abandoned_shards.h"
+#include "reconcilers/before7/forced_moves.h"
 #include "reconcilers/before7/minimum_master_nodes.h"
 #include "reconcilers/before7/recovery_guard.h"
 #include "reconcilers/before7/write_quorum.h"
@@ -135,6 +136,7 @@ void reconcile_running(const View& view, Draft& draft) {
   reconcile_minimum_master_nodes(view, draft, waits_for_lower_quorum(view));
   reconcile_allocation(view, draft);
   reconcile_rerouting(view, draft);
+  reconcile_forced_moves(view, draft);
   reconcile_abandoned_shards(view, draft);
   reconcile_recovery_guard(view, draft);
   reconcile_servers(view, draft);

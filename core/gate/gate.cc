@@ -1,8 +1,11 @@
 #include "core/gate/gate.h"
 
+#include <boost/json/parse.hpp>
+
 #include <algorithm>
 #include <string>
 
+#include "core/base/json_reading.h"
 #include "core/events/event.pb.h"
 #include "core/model/ids.h"
 #include "core/model/platforms.h"
@@ -36,8 +39,19 @@ std::unexpected<Error> refuse_act(Act act, std::string_view why) {
 
 std::optional<Act> if_so(bool condition, Act act) { return condition ? std::optional(act) : std::nullopt; }
 
+/// Of the commands of a reroute, only `move` never discards a copy's data.
+bool keeps_shards(std::string_view reroute) {
+  if (reroute.empty()) return true;
+  boost::system::error_code malformed;
+  const boost::json::value body = boost::json::parse(reroute, malformed);
+  const boost::json::array& commands = array_at(body, {"commands"});
+  return !commands.empty() && std::ranges::all_of(commands, [](const boost::json::value& command) {
+    return object_at(command).size() == 1 && object_at(command).contains("move");
+  });
+}
+
 std::optional<Act> act_of_request(const event::ElasticsearchRequestIntended& request) {
-  if (request.path().starts_with("/_cluster/reroute")) return if_so(!request.body().empty(), Act::kEmptyShard);
+  if (request.path().starts_with("/_cluster/reroute")) return if_so(!keeps_shards(request.body()), Act::kEmptyShard);
   if (request.method() != "DELETE") return std::nullopt;
   if (request.path().starts_with("/_snapshot")) return Act::kDeleteSnapshot;
   // Users, roles, templates and pipelines can be made again. Whatever else is deleted counts as an index.

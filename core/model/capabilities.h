@@ -52,6 +52,8 @@ inline constexpr Engines kFindDaemonOptionInValues{before({7})};
 inline constexpr Engines kWriteToMajority{before({5})};
 /// If the first start of a new shard fails, it waits for ever for a copy that never existed.
 inline constexpr Engines kAbandonNewShards{before({5})};
+/// It moves shards off an excluded node only when it would also rebalance (elasticsearch#17698).
+inline constexpr Engines kMoveOnlyToRebalance{before({2, 4})};
 /// It needs no security manager, which Java 24 has dropped.
 inline constexpr Engines kRunWithoutSecurityManager{since({8, 18}), since({3})};
 /// The keystore takes any value as a file, and nodes can reload it.

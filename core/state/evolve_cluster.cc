@@ -269,7 +269,9 @@ void apply(Cluster& cluster, const event::HoldBegan& payload, const event::Event
 void apply(Cluster& cluster, const event::HoldEnded& payload, const event::Event&) {
   const int index = index_of_hold(cluster, payload.rule(), payload.node());
   if (has_hold_at(cluster, index, payload.rule(), payload.node())) cluster.mutable_holds()->DeleteSubrange(index, 1);
-  if (cluster.holds().empty()) forget_own_requests(cluster, kReroute);
+  if (!cluster.holds().empty()) return;
+  forget_own_requests(cluster, kReroute);
+  forget_own_requests(cluster, kMoveShards);
 }
 
 void apply(Cluster& cluster, const event::RepositoriesFound& payload, const event::Event& event) {

@@ -147,6 +147,7 @@ void apply(Cluster& cluster, const event::ElasticsearchRequestIntended& payload,
            old.node() == payload.node() && old.subject() == payload.subject();
   });
   forget_old_refusals(cluster, payload, event);
+  if (payload.purpose() == kMoveShards) forget_own_requests(cluster, kMoveShards);
   ElasticsearchRequest& request = *cluster.add_requests();
   request.set_seq(event.seq());
   request.set_operation(event.operation_id());
@@ -165,7 +166,7 @@ void apply(Cluster& cluster, const event::ElasticsearchRequestAnswered& payload,
   if (found == requests.end()) return;
   if (payload.accepted()) note_companion_grant(cluster, *found);
   if (payload.accepted()) note_lifted_blocks(cluster, *found);
-  const bool stays = found->purpose() == kFlush || found->purpose() == kReroute ||
+  const bool stays = found->purpose() == kFlush || found->purpose() == kReroute || found->purpose() == kMoveShards ||
                      (found->purpose() == kStartAbandoned && cluster.has_outage());
   if (found->operation().empty() && payload.accepted() && !stays) {
     requests.erase(found);

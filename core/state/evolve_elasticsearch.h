@@ -13,6 +13,8 @@ namespace esaas::state {
 inline constexpr std::string_view kFlush = "flush";
 /// The purpose of a request to try failed copies of shards again.
 inline constexpr std::string_view kReroute = "policy_retry_failed_shards";
+/// The purpose of a request to move copies off a draining node.
+inline constexpr std::string_view kMoveShards = "policy_move_shards";
 /// The purpose of a request to start shards empty whose first start failed.
 inline constexpr std::string_view kStartAbandoned = "policy_start_abandoned_shards";
 
@@ -36,8 +38,8 @@ void apply(Cluster& cluster, const event::ServersIntended& payload, const event:
 /// The newest request for one thing takes the place of the one that was answered before it.
 void apply(Cluster& cluster, const event::ElasticsearchRequestIntended& payload, const event::Event& event);
 /// An operation's answered requests stay until it is over, a flush until the restart that it is for goes on, a
-/// reroute until nothing is held, and a start of abandoned shards until the outage ends. Any other of the controller's
-/// own stays only when it was refused, so that the reason can be told.
+/// reroute and the newest move until nothing is held, and a start of abandoned shards until the outage ends. Any other
+/// of the controller's own stays only when it was refused, so that the reason can be told.
 void apply(Cluster& cluster, const event::ElasticsearchRequestAnswered& payload, const event::Event& event);
 /// The operation is over: its requests are of no use.
 void forget_requests(Cluster& cluster, const std::string& operation);

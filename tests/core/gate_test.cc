@@ -82,6 +82,9 @@ class GateTest : public testing::Test {
          "deleting a snapshot"},
         {R"(elasticsearch_request_intended { method: "POST" path: "/_cluster/reroute" body: "{}" })",
          "starting a shard empty"},
+        {R"(elasticsearch_request_intended { method: "POST" path: "/_cluster/reroute"
+              body: '{"commands": [{"move": {}}, {"allocate": {}}]}' })",
+         "starting a shard empty"},
         {"cluster_keys_replaced {}", "replacing a key"},
         {R"(following_changed { after { source: "other" } })", "moving an address"},
     };
@@ -137,6 +140,7 @@ TEST_F(GateTest, WhatLosesNoDataNeedsNoWarrant) {
            R"(orphan_release_intended { volume_id: "VOLUME" unreserve_operation: "unreserve" keeps_volume: true })",
            R"(elasticsearch_request_intended { method: "PUT" path: "/orders/_settings" })",
            R"(elasticsearch_request_intended { method: "DELETE" path: "/_security/user/app" })",
+           R"(elasticsearch_request_intended { path: "/_cluster/reroute" body: '{"commands": [{"move": {}}]}' })",
            "cluster_deletion_deferred { keep_s: 60 }",
        }) {
     EXPECT_EQ(verdict(text), kPasses) << text;

@@ -14,6 +14,7 @@ endforeach()
 foreach(version 2.3.3 7.17.28)
   story(failed_move_${version} faults failed_move ${version})
 endforeach()
+story(forced_moves faults forced_moves)
 story(abandoned_shard faults abandoned_shard)
 
 # Tenants are kept apart.

@@ -12,6 +12,7 @@
 #include "reconcilers/engines/rest/progress_parser.h"
 #include "reconcilers/engines/rest/questions_parser.h"
 #include "reconcilers/engines/rest/request_answer.h"
+#include "reconcilers/engines/rest/shard_moves.h"
 #include "reconcilers/engines/rest/state_parts.h"
 
 namespace {

@@ -7,6 +7,7 @@
 
 #include "core/state/transfers.h"
 #include "reconcilers/engines/rest/progress_parser.h"
+#include "reconcilers/engines/rest/shard_moves.h"
 #include "reconcilers/engines/rest/watermark.h"
 #include "reconcilers/fleet/campaigns/sizes.h"
 #include "reconcilers/plan/facts/disk_room.h"

@@ -1,6 +1,7 @@
 // Where copies of shards go: primaries to where their data is, replicas beside them, away from excluded nodes, evenly.
 
 #include <algorithm>
+#include <ranges>
 
 #include "tests/simulation/elected_cluster.h"
 
@@ -107,6 +108,8 @@ void ElectedCluster::allocate_replicas(const ShardKey& key, std::vector<RoutedCo
 void ElectedCluster::move_from_excluded() {
   const std::set<std::string> excluded = excluded_names();
   if (excluded.empty()) return;
+  // Before 2.4 these moves follow the rules of rebalancing (elasticsearch#17698).
+  if (version_of(master_) < model::Version{2, 4} && !are_all_copies_active()) return;
   for (auto& [key, copies] : routing_) {
     for (RoutedCopy& copy : copies) {
       if (copy.state != CopyState::kStarted || !excluded.contains(members_.at(copy.node).name)) continue;
@@ -115,6 +118,28 @@ void ElectedCluster::move_from_excluded() {
       if (const Member* node = best_node(copies, true, version_of(primary->node))) relocate(key, copy, node->id);
     }
   }
+}
+
+bool ElectedCluster::are_all_copies_active() const {
+  return std::ranges::all_of(routing_ | std::views::values | std::views::join, &RoutedCopy::active);
+}
+
+bool ElectedCluster::move(const ShardKey& key, const std::string& from, const std::string& to) {
+  const auto shard = routing_.find(key);
+  const auto target = std::ranges::find(members_, to, [](const auto& member) { return member.second.name; });
+  if (!can_publish() || !recovered_ || shard == routing_.end() || target == members_.end()) return false;
+  std::vector<RoutedCopy>& copies = shard->second;
+  const auto copy = std::ranges::find_if(copies, [&](const RoutedCopy& one) {
+    return one.state == CopyState::kStarted && members_.at(one.node).name == from;
+  });
+  const RoutedCopy* primary = active_primary(copies);
+  if (copy == copies.end() || primary == nullptr || !may_allocate(copy->primary)) return false;
+  const auto& [id, member] = *target;
+  if (!member.holds_data || excluded_names().contains(to) || has_copy(copies, id)) return false;
+  if (member.version < version_of(primary->node)) return false;
+  relocate(key, *copy, id);
+  reroute();
+  return true;
 }
 
 /// One move at a time, and only while everything is active, as `allow_rebalance: indices_all_active` has it.

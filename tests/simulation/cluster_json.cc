@@ -247,11 +247,26 @@ std::set<ShardKey> empty_primaries_in(std::string_view body) {
   if (body.empty()) return shards;
   const json::value value = json::parse({body.data(), body.size()});
   for (const json::value& command : value.at("commands").as_array()) {
+    if (command.as_object().contains("move")) continue;
     const json::value& allocate = command.at("allocate");
     if (!allocate.at("allow_primary").as_bool()) continue;
     shards.insert({std::string(allocate.at("index").as_string()), allocate.at("shard").to_number<std::uint32_t>()});
   }
   return shards;
+}
+
+std::vector<MoveCommand> moves_in(std::string_view body) {
+  std::vector<MoveCommand> moves;
+  if (body.empty()) return moves;
+  const json::value value = json::parse({body.data(), body.size()});
+  for (const json::value& command : value.at("commands").as_array()) {
+    const json::value* move = command.as_object().if_contains("move");
+    if (move == nullptr) continue;
+    const auto text = [&](const char* name) { return std::string(move->at(name).as_string()); };
+    moves.push_back(
+        {{text("index"), move->at("shard").to_number<std::uint32_t>()}, text("from_node"), text("to_node")});
+  }
+  return moves;
 }
 
 Result<Repository> parse_repository(std::string_view body) {

@@ -35,6 +35,13 @@ Result<std::vector<SettingChange>> parse_setting_changes(std::string_view body);
 std::string initial_shards_in(std::string_view body);
 /// The shards that POST /_cluster/reroute starts empty.
 std::set<ShardKey> empty_primaries_in(std::string_view body);
+struct MoveCommand {
+  ShardKey shard;
+  std::string from;
+  std::string to;
+};
+/// The moves that it asks for, in order.
+std::vector<MoveCommand> moves_in(std::string_view body);
 /// The settings of PUT /_snapshot/NAME: location and readonly.
 Result<Repository> parse_repository(std::string_view body);
 /// The settings of PUT /INDEX: number_of_shards, number_of_replicas, index.unassigned.node_left.delayed_timeout.

@@ -107,6 +107,8 @@ class ElectedCluster : public std::enable_shared_from_this<ElectedCluster> {
   bool set_initial_shards(const std::set<std::string>& indices, const std::string& value);
   /// A primary that is unassigned begins without documents.
   bool start_empty(const ShardKey& key);
+  /// An explicit move, by the names of the nodes. The rules of rebalancing and the throttle do not apply to it.
+  bool move(const ShardKey& key, const std::string& from, const std::string& to);
   /// Writes one document to the active copies of the next shard.
   bool write_document(const std::string& index);
   /// Whether the value is taken (Elasticsearch 2.x ignores what it does not take, and says so only in its log).
@@ -170,6 +172,7 @@ class ElectedCluster : public std::enable_shared_from_this<ElectedCluster> {
   void allocate_primary(const ShardKey& key, std::vector<RoutedCopy>& copies);
   void allocate_replicas(const ShardKey& key, std::vector<RoutedCopy>& copies);
   void move_from_excluded();
+  [[nodiscard]] bool are_all_copies_active() const;
   void rebalance();
   void remove_unused_copies();
   void relocate(const ShardKey& key, RoutedCopy& copy, const std::string& target);

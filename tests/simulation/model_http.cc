@@ -291,6 +291,7 @@ HttpAnswer ModelElasticsearch::index_request(ElectedCluster& cluster, const Http
 
 HttpAnswer ModelElasticsearch::reroute(ElectedCluster& cluster, std::string_view body) {
   if (!cluster.can_publish()) return error(503, "master_not_discovered_exception");
+  for (const MoveCommand& move : moves_in(body)) cluster.move(move.shard, move.from, move.to);
   for (const ShardKey& key : empty_primaries_in(body)) {
     if (!cluster.start_empty(key)) continue;
     // A copy that comes back later loses against the new one.

@@ -2,8 +2,6 @@
 
 #include <fmt/format.h>
 
-#include <boost/json/serialize.hpp>
-
 #include <algorithm>
 #include <charconv>
 
@@ -89,28 +87,6 @@ Result<reconcile::SnapshotProgress> parse_snapshot_progress(std::string_view bod
     progress.shards_done += amount_at(snapshot, {"shards_stats", "done"});
   }
   return progress;
-}
-
-std::string trial_move_body(const reconcile::ShardMove& move) {
-  json::object command;
-  command["move"] = {
-      {"index", move.shard.index}, {"shard", move.shard.shard}, {"from_node", move.from}, {"to_node", move.to}};
-  json::object body;
-  body["commands"].emplace_array().emplace_back(std::move(command));
-  return json::serialize(body);
-}
-
-std::string parse_move_refusal(std::string_view body) {
-  const auto answer = parse_object(body);
-  if (!answer) return {};
-  const json::value& explained = item_at(json_at(*answer, {"explanations"}), 0);
-  const json::object& move = object_at(explained, {"parameters"});
-  for (const json::value& decision : array_at(explained, {"decisions"})) {
-    if (string_at(decision, {"decision"}) != "NO") continue;
-    return fmt::format("Elasticsearch refuses to move shard {} of {} to {}: {}", number_at(move, {"shard"}),
-                       string_at(move, {"index"}), string_at(move, {"to_node"}), string_at(decision, {"explanation"}));
-  }
-  return {};
 }
 
 }  // namespace esaas::es

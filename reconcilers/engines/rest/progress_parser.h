@@ -1,5 +1,5 @@
 #pragma once
-// How far recoveries, restores and snapshots have come, and why a shard may not move. Pure. Errors: kDataLoss.
+// How far recoveries, restores and snapshots have come. Pure. Errors: kDataLoss.
 
 #include <cstdint>
 #include <map>
@@ -31,12 +31,5 @@ Result<std::vector<reconcile::RestoredShard>> parse_restores(std::string_view bo
 inline constexpr std::string_view kSnapshotStatusPath =
     "/_snapshot/_status?filter_path=snapshots.stats,snapshots.shards_stats";
 Result<reconcile::SnapshotProgress> parse_snapshot_progress(std::string_view body);
-
-/// Asks the allocation deciders about a move without making it. Unlike the explain API, this exists in 2.x.
-inline constexpr std::string_view kTrialMovePath =
-    "/_cluster/reroute?dry_run=true&explain=true&metric=version&filter_path=explanations";
-std::string trial_move_body(const reconcile::ShardMove& move);
-/// A sentence with the words of the first decider that refuses; empty if none does.
-std::string parse_move_refusal(std::string_view body);
 
 }  // namespace esaas::es

@@ -8,6 +8,7 @@
 #include "reconcilers/engines/rest/observation_parser.h"
 #include "reconcilers/engines/rest/progress_parser.h"
 #include "reconcilers/engines/rest/questions_parser.h"
+#include "reconcilers/engines/rest/shard_moves.h"
 
 namespace esaas::es {
 namespace {
@@ -136,7 +137,7 @@ std::vector<SettingRequest> requests_for(const reconcile::Questions& questions, 
   get_if(questions.recoveries, kShardBytesPath);
   get_if(questions.snapshot_progress, kSnapshotStatusPath);
   get_if(questions.restores, kRestoresPath);
-  if (questions.move) requests.push_back({"POST", std::string(kTrialMovePath), trial_move_body(*questions.move)});
+  if (questions.move) requests.push_back({"POST", std::string(kTrialMovePath), moves_body({&*questions.move, 1})});
   if (!questions.uses_in.empty()) {
     for (const std::string& path : paths_of_uses(questions.uses_in, known)) get_if(true, path);
   }

@@ -14,7 +14,7 @@
 namespace esaas::reconcile {
 namespace {
 
-using Settings = std::vector<model::Setting>;
+using SettingList = std::vector<model::Setting>;
 
 constexpr std::string_view kRemoveOld = "remove_old_settings";
 constexpr std::string_view kClusterSettings = "/_cluster/settings?flat_settings=true";
@@ -69,7 +69,7 @@ std::optional<model::Setting> successor_of(std::string_view key, const std::stri
 
 /// What is to be sent for one scope, and noted of it.
 struct Removal {
-  Settings settings;
+  SettingList settings;
   std::vector<event::SettingChange> changes;
 
   void remove(std::string_view scope, const model::Setting& found) {
@@ -94,7 +94,7 @@ WantedRequest request_for(std::string_view purpose, const Removal& persistent, c
 
 // ---- Before ----
 
-Removal old_ones(std::string_view target, std::string_view scope, const Settings& seen) {
+Removal old_ones(std::string_view target, std::string_view scope, const SettingList& seen) {
   Removal removal;
   for (const model::Setting& found : seen) {
     const auto old = std::ranges::find(kOldOfClusters, found.key(), &Old::key);
@@ -157,9 +157,9 @@ bool remove_from_indices(const View& view, Draft& draft, const state::Operation&
 
 bool is_archived(const model::Setting& setting) { return setting.key().starts_with(kArchived); }
 
-bool has_archived(const std::optional<Settings>& seen) { return seen && std::ranges::any_of(*seen, is_archived); }
+bool has_archived(const std::optional<SettingList>& seen) { return seen && std::ranges::any_of(*seen, is_archived); }
 
-Removal archived_ones(std::string_view scope, const std::optional<Settings>& seen, bool translates) {
+Removal archived_ones(std::string_view scope, const std::optional<SettingList>& seen, bool translates) {
   Removal removal;
   if (!seen) return removal;
   for (const model::Setting& found : *seen) {
