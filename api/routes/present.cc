@@ -108,16 +108,16 @@ json::object present(const state::Operation& operation, const state::Fleet& head
   return object;
 }
 
-json::object present(const state::Hold& hold, Time now) {
+json::object present(const state::Hold& hold, const state::Cluster& cluster, Time now) {
   auto object = esaas::to_json(hold);
   object["blocked_by"] = model::block_name(hold.rule());
-  object["brief"] = !reports::is_shown(hold, now);
+  object["brief"] = !reports::is_shown(hold, cluster, now);
   return object;
 }
 
 json::array present_holds(const state::Cluster& cluster, Time now) {
   json::array holds;
-  for (const auto& hold : cluster.holds()) holds.push_back(present(hold, now));
+  for (const auto& hold : cluster.holds()) holds.push_back(present(hold, cluster, now));
   return holds;
 }
 

@@ -27,7 +27,7 @@ boost::json::object present(const state::Operation& operation);
 /// With the requester's name.
 boost::json::object present(const state::Operation& operation, const state::Fleet& head);
 /// A hold; `brief` while it has lasted no longer than the waits that are part of all that is done.
-boost::json::object present(const state::Hold& hold, Time now);
+boost::json::object present(const state::Hold& hold, const state::Cluster& cluster, Time now);
 boost::json::array present_holds(const state::Cluster& cluster, Time now);
 /// Without the hash.
 boost::json::object present(const state::Token& token);

@@ -69,4 +69,13 @@ Duration blocked_for(const state::Cluster& cluster, const state::Operation& oper
   return std::max(now - since.value_or(now), Duration{});
 }
 
+Duration longest_block(const state::Cluster& cluster, std::string_view rule, Time now) {
+  Duration longest{};
+  for (const state::Timers::Running& running : cluster.timers().items()) {
+    if (running.timer().kind() == event::Timer::RULE && running.timer().subject().contains(fmt::format(" {} ", rule)))
+      longest = std::max(longest, now - from_us(running.since_at_us()));
+  }
+  return longest;
+}
+
 }  // namespace esaas::command

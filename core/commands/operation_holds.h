@@ -19,4 +19,7 @@ state::TimerSet timers_of_blocked_operations(const state::FleetState& state, con
 /// Zero if the timer does not run.
 Duration blocked_for(const state::Cluster& cluster, const state::Operation& operation, std::string_view rule, Time now);
 
+/// The longest of those times over the cluster's operations.
+Duration longest_block(const state::Cluster& cluster, std::string_view rule, Time now);
+
 }  // namespace esaas::command

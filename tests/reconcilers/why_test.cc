@@ -12,6 +12,7 @@
 #include "reconcilers/nodes/rules/launch_rules.h"
 #include "reconcilers/nodes/rules/node_rules.h"
 #include "reconcilers/plan/mesos_answer.h"
+#include "tests/reconcilers/timers.h"
 
 namespace esaas::reports {
 namespace {
@@ -182,11 +183,25 @@ TEST(Explain, AFailureIsToldAtOnceForEachTryBeginsItAnew) {
   state::Hold hold;
   hold.set_since_at_us(1'000'000);
   hold.set_rule(rule::kWaitsForOffer);
-  EXPECT_FALSE(is_shown(hold, from_us(1'000'000)));
+  EXPECT_FALSE(is_shown(hold, {}, from_us(1'000'000)));
   for (const std::string_view rule : {rule::kWaitsAfterFailure, rule::kWaitsForMesosAnswer}) {
     hold.set_rule(std::string(rule));
-    EXPECT_TRUE(is_shown(hold, from_us(1'000'000))) << rule;
+    EXPECT_TRUE(is_shown(hold, {}, from_us(1'000'000))) << rule;
   }
+}
+
+TEST(Explain, AHoldStaysShownWhenItReportsProgress) {
+  const Time began = from_us(1'000'000);
+  const Time now = began + std::chrono::minutes{1};
+  state::Hold hold;
+  hold.set_rule(rule::kSideOperationWaitsForShards);
+  hold.set_since_at_us(to_us(now));
+  state::Cluster cluster;
+  test::start_timer(cluster, event::Timer::RULE, "op-1 side_operation_waits_for_snapshot 0", began);
+  test::start_timer(cluster, event::Timer::RULE, "op-2 side_operation_waits_for_shards 0", now);
+  EXPECT_FALSE(is_shown(hold, cluster, now));
+  test::start_timer(cluster, event::Timer::RULE, "op-3 side_operation_waits_for_shards 0", began);
+  EXPECT_TRUE(is_shown(hold, cluster, now));
 }
 
 TEST(Explain, ANodeThatEndedTooEarlySaysWhenItIsLaunchedAgain) {

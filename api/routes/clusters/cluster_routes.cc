@@ -181,7 +181,9 @@ Result<http::Response> list_cluster_holds(Call& call) {
   return list_parts(
       call, [](const state::Cluster& cluster) -> auto& { return cluster.holds(); },
       [](const state::Hold& hold) { return key_of(hold); },
-      [now = call.foundation.now()](const state::Hold& hold, const state::Cluster&) { return present(hold, now); });
+      [now = call.foundation.now()](const state::Hold& hold, const state::Cluster& cluster) {
+        return present(hold, cluster, now);
+      });
 }
 
 Result<http::Response> list_nodes(Call& call) {

@@ -57,7 +57,7 @@ json::object present_open(const Call& call, const state::Operation& operation) {
   if (operation.status() == model::OPERATION_STATUS_QUEUED) {
     object["waits_for"] = waits_for(call, operation, *cluster);
     if (command::waits_for_rescue(*cluster, operation.request()))
-      object["holds"].get_array().push_back(present(rescue_hold(operation), call.foundation.now()));
+      object["holds"].get_array().push_back(present(rescue_hold(operation), *cluster, call.foundation.now()));
     return object;
   }
   if (const auto lines = state::progress_lines(*cluster, &operation); !lines.empty())
@@ -68,7 +68,8 @@ json::object present_open(const Call& call, const state::Operation& operation) {
   }
   auto& holds = object["holds"].get_array();  // only now: adding a member invalidates references
   for (const auto& hold : cluster->holds()) {
-    if (command::holds_operation(hold, operation, *cluster)) holds.push_back(present(hold, call.foundation.now()));
+    if (command::holds_operation(hold, operation, *cluster))
+      holds.push_back(present(hold, *cluster, call.foundation.now()));
   }
   return object;
 }

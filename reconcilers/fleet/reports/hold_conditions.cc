@@ -200,7 +200,9 @@ Remedy remedy_for_silence(const state::Cluster& cluster) {
 
 }  // namespace
 
-bool is_shown(const state::Hold& hold, Time now) {
+bool is_shown(const state::Hold& hold, const state::Cluster& cluster, Time now) {
+  // New words, such as a report of progress, make a hold young again while the wait goes on.
+  if (command::longest_block(cluster, hold.rule(), now) >= kShownAfter) return true;
   // Each failed try begins the first two anew, so they may never become old.
   return from_us(hold.since_at_us()) + kShownAfter <= now || hold.rule() == rule::kWaitsAfterFailure ||
          hold.rule() == rule::kWaitsForMesosAnswer || traits_of(class_of(hold).type).severity == Severity::kCritical;
@@ -208,7 +210,7 @@ bool is_shown(const state::Hold& hold, Time now) {
 
 void report_holds(const state::Cluster& cluster, const state::Operation* active, Time now, const Reporter& reporter) {
   for (const state::Hold& hold : cluster.holds()) {
-    if (!is_shown(hold, now)) continue;
+    if (!is_shown(hold, cluster, now)) continue;
     const auto* held = active != nullptr && command::holds_operation(hold, *active, cluster) ? active : nullptr;
     HoldClass kind = class_of(hold);
     if (kind.type == ConditionType::kBlocked && is_normal_step(hold, cluster, held, now))
