@@ -15,6 +15,7 @@
 #include "core/state/fleet_state.h"
 #include "core/state/launch_inputs.h"
 #include "reconcilers/engines/rest/shard_moves.h"
+#include "reconcilers/nodes/rerouting.h"
 #include "reconcilers/plan/facts/shard_facts.h"
 #include "reconcilers/plan/facts/shard_limits.h"
 #include "reconcilers/plan/requests/requests.h"
@@ -22,14 +23,13 @@
 namespace esaas::reconcile {
 namespace {
 
-constexpr Duration kPauseMin = std::chrono::minutes{1};
-constexpr Duration kPauseMax = std::chrono::hours{1};
+constexpr Duration kFirstTryAfter = std::chrono::minutes{1};
 /// The engine does not throttle explicit moves. This is its default for its own.
 constexpr std::size_t kCopiesAtOnce = 2;
 constexpr std::size_t kTargetsMax = 250;
 
 struct Batch {
-  std::string copies = {};  ///< their names; the next batch has others once one of them has moved
+  std::string copies = {};  ///< their names
   std::vector<ShardMove> moves = {};
 };
 
@@ -80,16 +80,6 @@ Batch next_batch(const View& view, const std::vector<const state::Node*>& draini
   return batch;
 }
 
-/// Copies that did not move are tried again at growing intervals.
-Time next_try(const View& view, const Batch& batch) {
-  const auto* last = find_request(view.cluster(), {}, state::kMoveShards, {}, batch.copies);
-  if (last == nullptr) return view.now();
-  const Time asked = from_us(last->intended_at_us());
-  const model::Transfers& transfers = view.cluster().transfers();
-  const Duration stalled = transfers.has_shards() ? asked - from_us(transfers.shards().advanced_at_us()) : Duration{};
-  return asked + std::clamp(stalled / 2, kPauseMin, kPauseMax);
-}
-
 }  // namespace
 
 void reconcile_forced_moves(const View& view, Draft& draft) {
@@ -98,17 +88,26 @@ void reconcile_forced_moves(const View& view, Draft& draft) {
   const auto draining = draining_nodes(view);
   if (draining.empty()) return;
   const Duration waited = draft.wait(Timer::SHARD_COPIES);
-  if (waited < kPauseMin) return draft.check_at(view.now() + kPauseMin - waited);
+  if (waited < kFirstTryAfter) return draft.check_at(view.now() + kFirstTryAfter - waited);
   if (std::ranges::any_of(view.fresh()->shards, is_under_way)) return;
   const Batch batch = next_batch(view, draining);
   if (batch.moves.empty()) return;
-  if (const Time due = next_try(view, batch); view.now() < due) return draft.check_at(due);
-  draft.act(action::kAskElasticsearch, intent_of({.purpose = std::string(state::kMoveShards),
-                                                  .subject = batch.copies,
-                                                  .method = "POST",
-                                                  .path = std::string(es::kMovesPath),
-                                                  .body = es::moves_body(batch.moves)}));
+  const std::string body = es::moves_body(batch.moves);
+  // The state keeps no body of an answered request, so the subject tells whether this one is the same.
+  const std::string subject = fmt::format("{} {:x}", batch.copies, std::hash<std::string>()(body));
+  const auto* asked = find_request(view.cluster(), {}, state::kMoveShards, {}, subject);
+  const Time due = asked == nullptr ? view.now() : next_repeat(view, *asked);
+  if (view.now() < due) return draft.check_at(due);
   draft.check_soon();
+  event::Event intent = intent_of({.purpose = std::string(state::kMoveShards),
+                                   .subject = subject,
+                                   .method = "POST",
+                                   .path = std::string(es::kMovesPath),
+                                   .body = body});
+  if (asked == nullptr) return draft.act(action::kAskElasticsearch, std::move(intent));
+  // Moves that the engine skipped are repeated without an event, so the log does not grow while nothing changes.
+  intent.set_seq(asked->seq());
+  draft.repeat(std::move(intent));
 }
 
 }  // namespace esaas::reconcile

@@ -31,13 +31,6 @@ bool waits_for_copies(const View& view, const state::Hold& hold) {
   return node != nullptr && view.copies_on(*node) > 0;
 }
 
-/// Of the moments at doubling distances from the first try, the earliest that is not before `from`.
-Time later_try(Time first, Time from) {
-  Duration after = kPauseMin;
-  while (first + after < from) after += std::min(after, kPauseMax);
-  return first + after;
-}
-
 event::Event reroute() {
   // 2.x ignores retry_failed. Without the filter the answer has the whole routing table.
   return intent_of({.purpose = std::string(state::kReroute),
@@ -47,6 +40,15 @@ event::Event reroute() {
 
 }  // namespace
 
+Time next_repeat(const View& view, const state::ElasticsearchRequest& request) {
+  // A repeat stays due for as long as the controller skips further ones, so it is sent once.
+  const Time from = view.now() - view.settings().settings_repeat;
+  const Time first = from_us(request.intended_at_us());
+  Duration after = kPauseMin;
+  while (first + after < from) after += std::min(after, kPauseMax);
+  return first + after;
+}
+
 void reconcile_rerouting(const View& view, Draft& draft) {
   const auto* asked = find_request(view.cluster(), {}, state::kReroute);
   const auto waits = [&](const state::Hold& hold) { return waits_for_copies(view, hold); };
@@ -55,9 +57,7 @@ void reconcile_rerouting(const View& view, Draft& draft) {
   if (asked != nullptr && !asked->answered()) return repeat_request(view, draft, *asked);
   if (!is_awaited) return;
   const bool is_first = asked == nullptr || from_us(asked->intended_at_us()) < since;
-  // A repeat stays due for as long as the controller skips further ones, so it is sent once.
-  const Time due = is_first ? since + kPauseMin
-                            : later_try(from_us(asked->intended_at_us()), view.now() - view.settings().settings_repeat);
+  const Time due = is_first ? since + kPauseMin : next_repeat(view, *asked);
   if (view.now() < due) return draft.check_at(due);
   draft.check_soon();
   if (has_copy(view, ShardState::kInitializing) || has_copy(view, ShardState::kRelocating)) return;

@@ -33,7 +33,6 @@ class ForcedMoves : public testing::Test {
     hold.set_rule(rule::kDrainWaitsForShards);
     hold.set_node("data-2");
     start_timer(scene_.cluster, event::Timer::SHARD_COPIES, "", scene_.now);
-    scene_.cluster.mutable_transfers()->mutable_shards()->set_advanced_at_us(to_us(scene_.now));
   }
 
   static reconcile::ShardCopy started(std::uint32_t shard, const std::string& node) {
@@ -47,6 +46,7 @@ class ForcedMoves : public testing::Test {
     reconcile::Draft draft(input);
     reconcile::reconcile_forced_moves(reconcile::View(input), draft);
     reconcile::Plan plan = draft.take();
+    repeats_ += plan.repeats.size();
     if (plan.actions.empty()) return {};
     event::Event& intent = plan.actions.front().events.front();
     EXPECT_TRUE(loop::is_of_a_policy(intent));
@@ -67,6 +67,7 @@ class ForcedMoves : public testing::Test {
   }
 
   Scene scene_ = Scene::at_rest(3);
+  std::size_t repeats_ = 0;
 };
 
 TEST_F(ForcedMoves, AfterAMinuteTwoCopiesAreOfferedToEachNodeThatLacksThemTheEmptiestFirst) {
@@ -92,12 +93,15 @@ TEST_F(ForcedMoves, TheNextCopiesFollowAsSoonAsNothingMoves) {
   EXPECT_EQ(scene_.cluster.requests_size(), 0);
 }
 
-TEST_F(ForcedMoves, MovesThatTheEngineSkipsAreTriedAgainAtGrowingIntervals) {
+TEST_F(ForcedMoves, MovesThatTheEngineSkipsAreRepeatedAtDoublingIntervalsWithoutEvents) {
+  ASSERT_THAT(moves_after(minutes{1}), testing::SizeIs(3));
   std::vector<int> tries;
-  for (int minute = 1; minute <= 300; ++minute) {
-    if (!moves_after(minutes{1}).empty()) tries.push_back(minute);
+  for (int minute = 2; minute <= 200; ++minute) {
+    repeats_ = 0;
+    EXPECT_THAT(moves_after(minutes{1}), IsEmpty());
+    if (repeats_ > 0) tries.push_back(minute);
   }
-  EXPECT_THAT(tries, ElementsAre(1, 2, 3, 5, 8, 12, 18, 27, 41, 62, 93, 140, 200, 260));
+  EXPECT_THAT(tries, ElementsAre(2, 3, 5, 9, 17, 33, 65, 125, 185));
 }
 
 TEST_F(ForcedMoves, LaterEnginesMoveTheirShardsThemselves) {
