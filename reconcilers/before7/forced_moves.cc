@@ -15,7 +15,6 @@
 #include "core/state/fleet_state.h"
 #include "core/state/launch_inputs.h"
 #include "reconcilers/engines/rest/shard_moves.h"
-#include "reconcilers/nodes/rerouting.h"
 #include "reconcilers/plan/facts/shard_facts.h"
 #include "reconcilers/plan/facts/shard_limits.h"
 #include "reconcilers/plan/requests/requests.h"

@@ -13,8 +13,7 @@
 namespace esaas::reconcile {
 namespace {
 
-constexpr Duration kPauseMin = std::chrono::minutes{1};
-constexpr Duration kPauseMax = std::chrono::hours{1};
+constexpr Duration kFirstRerouteAfter = std::chrono::minutes{1};
 
 constexpr std::array<std::string_view, 3> kWaitForUnassigned{rule::kClusterIsNotRed, rule::kShardsAreAssignedAgain,
                                                              rule::kWaitsForHealth};
@@ -40,15 +39,6 @@ event::Event reroute() {
 
 }  // namespace
 
-Time next_repeat(const View& view, const state::ElasticsearchRequest& request) {
-  // A repeat stays due for as long as the controller skips further ones, so it is sent once.
-  const Time from = view.now() - view.settings().settings_repeat;
-  const Time first = from_us(request.intended_at_us());
-  Duration after = kPauseMin;
-  while (first + after < from) after += std::min(after, kPauseMax);
-  return first + after;
-}
-
 void reconcile_rerouting(const View& view, Draft& draft) {
   const auto* asked = find_request(view.cluster(), {}, state::kReroute);
   const auto waits = [&](const state::Hold& hold) { return waits_for_copies(view, hold); };
@@ -57,7 +47,7 @@ void reconcile_rerouting(const View& view, Draft& draft) {
   if (asked != nullptr && !asked->answered()) return repeat_request(view, draft, *asked);
   if (!is_awaited) return;
   const bool is_first = asked == nullptr || from_us(asked->intended_at_us()) < since;
-  const Time due = is_first ? since + kPauseMin : next_repeat(view, *asked);
+  const Time due = is_first ? since + kFirstRerouteAfter : next_repeat(view, *asked);
   if (view.now() < due) return draft.check_at(due);
   draft.check_soon();
   if (has_copy(view, ShardState::kInitializing) || has_copy(view, ShardState::kRelocating)) return;

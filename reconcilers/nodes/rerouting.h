@@ -11,7 +11,4 @@ namespace esaas::reconcile {
 
 void reconcile_rerouting(const View& view, Draft& draft);
 
-/// When an answered request is sent again, by those intervals.
-Time next_repeat(const View& view, const state::ElasticsearchRequest& request);
-
 }  // namespace esaas::reconcile

@@ -16,6 +16,9 @@ namespace {
 /// Elasticsearch takes a first line of at most 4096 bytes.
 constexpr std::size_t kPartBytesMax = 2000;
 
+constexpr Duration kRepeatPauseMin = std::chrono::minutes{1};
+constexpr Duration kRepeatPauseMax = std::chrono::hours{1};
+
 event::Event intent_of(const state::ElasticsearchRequest& request) {
   event::Event event;
   event.set_seq(request.seq());
@@ -84,6 +87,15 @@ bool repeat_unanswered(const View& view, Draft& draft, std::initializer_list<std
     waits = true;
   }
   return waits;
+}
+
+Time next_repeat(const View& view, const state::ElasticsearchRequest& request) {
+  // A repeat stays due for as long as the controller skips further ones, so it is sent once.
+  const Time from = view.now() - view.settings().settings_repeat;
+  const Time first = from_us(request.intended_at_us());
+  Duration after = kRepeatPauseMin;
+  while (first + after < from) after += std::min(after, kRepeatPauseMax);
+  return first + after;
 }
 
 RequestAnswered ask(const View& view, Draft& draft, const WantedRequest& wanted) {

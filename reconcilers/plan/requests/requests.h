@@ -71,6 +71,10 @@ void repeat_request(const View& view, Draft& draft, const state::ElasticsearchRe
 /// Repeats every unanswered request with one of these purposes. Returns whether there was one.
 bool repeat_unanswered(const View& view, Draft& draft, std::initializer_list<std::string_view> purposes);
 
+/// When to repeat a request that was answered but had no effect: after a minute, then at intervals that double, up to
+/// an hour.
+Time next_repeat(const View& view, const state::ElasticsearchRequest& request);
+
 /// What `fresh()` shows was asked after every answer that there was: nobody has changed a setting through us since.
 /// False without a fresh observation.
 bool sees_all_answers(const View& view);
