@@ -2,8 +2,8 @@
 
 Four agents. The one with the only copy of a shard is drained and reactivated.
 A node is killed, an agent, the master, the controller, then all three at once; an agent is cut off and comes
-back. After each: the documents are there, no node was doubled, and what should have gone on did. In the end the master
-knows no reservation, no volume and no task.
+back, once with a node that died meanwhile. After each: the documents are there, no node was doubled, and what should have gone
+on did. In the end the master knows no reservation, no volume and no task.
 """
 
 import os
@@ -147,6 +147,19 @@ class RealMesos(ClusterStory):
         self.check_single(3)
         self.report("agent cut off and back: its node went on, nothing was doubled")
 
+    def lose_a_node_unseen(self, agent):
+        """The executor's report of the end must outlast the agent's silence."""
+        name, before = self.node_on(agent), self.attempts()
+        [victim] = self.processes(name)
+        agent.pause()
+        os.kill(victim, signal.SIGKILL)
+        time.sleep(15)
+        agent.resume()
+        self.esaas.wait(f"{name} is launched again", lambda: self.attempts()[name] == before[name] + 1)
+        self.wait_whole(3, "after a crash during the partition")
+        self.check_single(3)
+        self.report(f"kill -9 of {name}'s process while its agent is cut off: healed when the agent is back")
+
     def active_agents(self):
         return [each for each in self.lab.registered_agents() if each.get("active")]
 
@@ -156,6 +169,7 @@ class RealMesos(ClusterStory):
         self.unharmed("kill -9 of the master", self.lab.master.kill, self.lab.master.start)
         self.unharmed("kill -9 of the controller", self.esaas.kill, self.esaas.start)
         self.cut_off_an_agent(agent)
+        self.lose_a_node_unseen(agent)
         self.lose_all_three(agent)
 
     def flood_output(self):

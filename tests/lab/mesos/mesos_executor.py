@@ -57,20 +57,21 @@ class Agent:
         self.identity = {"framework_id": {"value": os.environ["MESOS_FRAMEWORK_ID"]},
                          "executor_id": {"value": os.environ["MESOS_EXECUTOR_ID"]}}
 
-    def post(self, kind, timeout, **body):
-        connection = http.client.HTTPConnection(self.endpoint, timeout=timeout)
+    def post(self, kind, **body):
+        """No timeout, as in Mesos' executor library: a frozen agent can drop a call whose connection was closed."""
+        connection = http.client.HTTPConnection(self.endpoint)
         call = dict(self.identity, type=kind, **body)
         connection.request("POST", PATH, json.dumps(call),
                            {"Content-Type": "application/json", "Accept": "application/json"})
         return connection.getresponse()
 
     def send(self, kind, **body):
-        answer = self.post(kind, timeout=10, **body)
+        answer = self.post(kind, **body)
         if answer.status != 202:
             raise OSError(f"{kind}: {answer.status} {answer.read().decode(errors='replace')}")
 
     def events(self, subscribe):
-        answer = self.post("SUBSCRIBE", timeout=None, subscribe=subscribe)
+        answer = self.post("SUBSCRIBE", subscribe=subscribe)
         if answer.status != 200:
             raise OSError(f"SUBSCRIBE: {answer.status} {answer.read().decode(errors='replace')}")
         yield from read_records(answer)
