@@ -93,11 +93,12 @@ TEST(Confinement, TheLaunchThatSeesAllSnapshotFoldersRunsNoEngine) {
 }
 
 /// What a confined task prints on an agent whose bubblewrap is this script.
-std::string output_with_bubblewrap(const std::string& script) {
-  const std::string command = reconcile::confined_command("engine", {}, "", 0);
-  const std::string run =
-      R"sh(cd "$(mktemp -d)" && trap 'rm -r "$PWD"' EXIT && echo )sh" + es::shell_word("#!/bin/sh\n" + script) +
-      R"( >bwrap && chmod +x bwrap && PATH="$PWD:$PATH" sh -c )" + es::shell_word(command) + " 2>&1";
+std::string output_with_bubblewrap(const std::string& script, const std::string& task = "engine") {
+  const std::string command = reconcile::confined_command(task, {}, "", 0);
+  const std::string run = R"sh(cd "$(mktemp -d)" && trap 'rm -r "$PWD"' EXIT && echo )sh" +
+                          es::shell_word("#!/bin/sh\n" + script) +
+                          R"( >bwrap && chmod +x bwrap && PATH="$PWD:$PATH" setsid -w sh -c )" +
+                          es::shell_word(command) + " 2>&1; [ $? != 7 ] || echo exit 7";
   const std::unique_ptr<FILE, int (*)(FILE*)> pipe(popen(run.c_str(), "r"), pclose);
   std::string output(8192, ' ');
   output.resize(std::fread(output.data(), 1, output.size(), pipe.get()));
@@ -115,6 +116,25 @@ TEST(Confinement, AnOldBubblewrapStartsTheTaskWithAWarning) {
 TEST(Confinement, AnAgentWithoutUserNamespacesNamesTheRemedy) {
   EXPECT_THAT(output_with_bubblewrap("exit 1"),
               HasSubstr("ERROR: This agent cannot confine tasks: allow user namespaces"));
+}
+
+/// A bubblewrap that runs `setup`, and then the command.
+std::string bubblewrap_with(const std::string& setup) {
+  return "case $* in *--chdir*) ;; *) exit 0;; esac\n" + setup + R"(
+while [ "$1" != -- ]; do shift; done
+shift && exec "$@")";
+}
+
+TEST(Confinement, ASigtermWhileBubblewrapStartsEndsTheTask) {
+  const std::string setup = R"(echo signalled; kill -TERM 0
+for _ in $(seq 100); do kill -0 $PPID 2>/dev/null || break; sleep 0.1; done)";
+  EXPECT_THAT(output_with_bubblewrap(bubblewrap_with(setup), "echo started"),
+              testing::AllOf(HasSubstr("signalled"), testing::Not(HasSubstr("started"))));
+}
+
+TEST(Confinement, ALaterSigtermLetsTheCommandEndByItself) {
+  const std::string task = "trap 'echo stopped; exit 7' TERM; while [ -e .esaas-start ]; do :; done; kill -TERM 0";
+  EXPECT_THAT(output_with_bubblewrap(bubblewrap_with(""), task), testing::EndsWith("stopped\nexit 7\n"));
 }
 
 TEST(RefusedRole, TheMastersWordsNameNoOtherTenant) {

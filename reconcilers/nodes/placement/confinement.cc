@@ -44,7 +44,9 @@ $limited true 2>/dev/null || limited=
 /// The agent may link the volume and cached archives into the sandbox. Nothing of the tenant has run in it yet.
 ///
 /// bwrap would end at a SIGTERM without passing it on. The signal goes to the whole process group, so only the command
-/// itself listens to it. The shell stays, so that the task does not die with the agent's process that started it.
+/// itself listens to it. Mesos sends it only once, so the shell still ends at it, and bwrap with the shell, until the
+/// command reports that it listens. The shell stays, so that the task does not die with the agent's process that
+/// started it.
 constexpr std::string_view kOwnMountsAndStart = R"sh(
 set -- "$@" --bind "$sandbox" "$sandbox"
 for link in *; do
@@ -52,9 +54,13 @@ for link in *; do
   if [ "$link" = data ]; then set -- "$@" --bind "$target" "$target"; else set -- "$@" --ro-bind "$target" "$target"; fi
 done
 export MESOS_SANDBOX="$sandbox" HOME="$sandbox"
+rm -f .esaas-start && mkfifo .esaas-start || exit 1
+(trap '' TERM; exec $in_group bwrap "$@" --remount-ro / --chdir "$sandbox" -- $limited env --default-signal=INT,QUIT,TERM \
+  /bin/sh -c 'echo >&3 && exec "$@" 3>&-' sh /bin/sh -c "$task") 3>.esaas-start &
+read -r _ <.esaas-start
 trap '' TERM
-$in_group bwrap "$@" --remount-ro / --chdir "$sandbox" -- $limited env --default-signal=TERM /bin/sh -c "$task"
-exit $?
+rm -f .esaas-start
+wait $!
 )sh";
 
 /// In place of the node, so nothing of the tenant runs while all tenants' folders are mounted.
