@@ -351,7 +351,7 @@ def restore_kept(world, service, dice):
 def purge_kept(world, service, dice):
     """This confirms no loss to the checker: the controller gives up only what has another copy."""
     cluster, kept = some_kept(world, service, dice)
-    need(cluster["name"] not in world.given_up)
+    need(cluster["name"] not in world.given_up and kept["name"] not in service.notes)  # nor has a closed index that was never copied
     world.request("kept", "purge", cluster["name"], kept["name"], *confirmed(cluster))
 
 

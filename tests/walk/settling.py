@@ -115,6 +115,7 @@ class Settling:
         self.begun = set()  # operations of exits
         self.present = []  # troubles
         self.taken = {}  # {(kind, subject): when}
+        self.unrescued = set()  # (follower, index)
         self.read = 0
 
     def run(self):
@@ -148,6 +149,7 @@ class Settling:
         for service in world.services:
             self.demand_restored(service)
             found += self.at_address(service, lambda service: owners.tidy_up(world, service))
+            found += self.at_address(service, self.find_unrescued)
         if found:
             return found
         self.read = 0
@@ -164,6 +166,19 @@ class Settling:
             return ask(service)
         except (OSError, ValueError) as failure:
             return [f"the address of {service.name} fails with {getattr(failure, 'code', type(failure).__name__)}"]
+
+    def find_unrescued(self, service):
+        """A forced switch leaves a closed index that was never copied on the former source, which keeps it."""
+        found = []
+        for follower in self.world.followers(service):
+            for index in {kept["name"] for kept in self.world.kept(follower)}.intersection(service.notes):
+                with contextlib.suppress(NotNow):
+                    state = ask(self.world.node_address(service, follower), f"/_cluster/state/metadata/{index}")
+                    if state["metadata"]["indices"].get(index, {}).get("state") == "close":
+                        self.unrescued.add((follower["name"], index))
+                if (follower["name"], index) in self.unrescued:
+                    found.append(f"{follower['name']} keeps {index}")
+        return found
 
     def check(self, service):
         """The address takes writes, and has every document."""
@@ -255,6 +270,9 @@ class Settling:
             self.take_exits_of_red(service, cluster, asked, unchanged_seconds)
         if name in world.given_up and "restore_kept" not in asked and unchanged_seconds > 30:
             self.restore_vote(cluster)
+        for _, index in self.unrescued:
+            if f"{name} keeps {index}" in self.present and "restore_kept" not in asked:
+                self.take("open and restore", name, f"keeps {index} closed", self.restore_closed, name, index)
         for hold in cluster["holds"]:
             red = re.search(r"shards of (\S+) are started on the target; if one is lost for good", hold["why"])
             if red and name in world.given_up and unchanged_seconds > 30:
@@ -296,6 +314,10 @@ class Settling:
             need("may need its vote" in str(world.get(f"/v1/clusters/{name}/why")["conditions"]))
             kept = need([each["name"] for each in world.kept(cluster) if "declared" in each["why"]])
             self.take("kept restore", name, "lacks a vote", world.request, "kept", "restore", name, kept[-1])
+
+    def restore_closed(self, name, index):
+        self.begun.add(self.world.request("cluster", "indices", "open", name, index))
+        return self.world.request("kept", "restore", name, index)
 
     def reopen_moving_indices(self, service, cluster):
         with contextlib.suppress(OSError):
