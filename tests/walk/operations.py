@@ -2,10 +2,11 @@
 
 import json
 
+import owners
 from cluster_story import USER
 from killing import Killing
 from service import DOUBLE, SINGLE
-from world import REPOSITORY, TENANT, count_of, data_nodes, need, pick, stage_of
+from world import REPOSITORY, TENANT, NotNow, count_of, data_nodes, need, pick, stage_of
 
 NODES_MAX = 3
 
@@ -351,7 +352,11 @@ def restore_kept(world, service, dice):
 def purge_kept(world, service, dice):
     """This confirms no loss to the checker: the controller gives up only what has another copy."""
     cluster, kept = some_kept(world, service, dice)
-    need(cluster["name"] not in world.given_up and kept["name"] not in service.notes)  # nor has a closed index that was never copied
+    need(cluster["name"] not in world.given_up)
+    try:
+        need(not owners.is_closed_note(world, service, cluster, kept["name"]))  # no rescue has saved its documents
+    except (OSError, ValueError) as failure:
+        raise NotNow from failure
     world.request("kept", "purge", cluster["name"], kept["name"], *confirmed(cluster))
 
 

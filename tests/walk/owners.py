@@ -123,6 +123,14 @@ def create_uncopyable_index(world, service, dice):
     send(world, service, "PUT", "/uncopyable", {"settings": {"number_of_shards": 1, "number_of_replicas": 0}, "mappings": mapping})
 
 
+def is_closed_note(world, service, cluster, name):
+    """Whether `name` is a closed index of `cluster` whose documents the checker demands."""
+    if name not in service.notes:
+        return False
+    indices = ask(world.node_address(service, cluster), f"/_cluster/state/metadata/{name}")["metadata"]["indices"]
+    return indices.get(name, {}).get("state") == "close"
+
+
 def tidy_up(world, service):
     """Takes back what was done to indices, and returns what was left to do. OSError while the engine is away. Before Elasticsearch 5
     a deleted index comes back with a node that was away, perhaps red, and is deleted again."""

@@ -171,10 +171,9 @@ class Settling:
         """A forced switch leaves a closed index that was never copied on the former source, which keeps it."""
         found = []
         for follower in self.world.followers(service):
-            for index in {kept["name"] for kept in self.world.kept(follower)}.intersection(service.notes):
+            for index in (kept["name"] for kept in self.world.kept(follower)):
                 with contextlib.suppress(NotNow):
-                    state = ask(self.world.node_address(service, follower), f"/_cluster/state/metadata/{index}")
-                    if state["metadata"]["indices"].get(index, {}).get("state") == "close":
+                    if owners.is_closed_note(self.world, service, follower, index):
                         self.unrescued.add((follower["name"], index))
                 if (follower["name"], index) in self.unrescued:
                     found.append(f"{follower['name']} keeps {index}")
