@@ -153,7 +153,7 @@ class RealMesos(ClusterStory):
         [victim] = self.processes(name)
         agent.pause()
         os.kill(victim, signal.SIGKILL)
-        time.sleep(15)
+        time.sleep(15)  # the master gives the agent up, and the report stays unanswered
         agent.resume()
         self.esaas.wait(f"{name} is launched again", lambda: self.attempts()[name] == before[name] + 1)
         self.wait_whole(3, "after a crash during the partition")

@@ -44,9 +44,9 @@ $limited true 2>/dev/null || limited=
 /// The agent may link the volume and cached archives into the sandbox. Nothing of the tenant has run in it yet.
 ///
 /// bwrap would end at a SIGTERM without passing it on. The signal goes to the whole process group, so only the command
-/// itself listens to it. Mesos sends it only once, so the shell still ends at it, and bwrap with the shell, until the
-/// command reports that it listens. The shell stays, so that the task does not die with the agent's process that
-/// started it.
+/// itself listens to it. Mesos sends the signal once, so it must not be lost during the start: until the command writes
+/// to the FIFO, the signal ends the outer shell, and bwrap dies with its parent. That shell stays, so that the task
+/// does not die with the agent's process that started it.
 constexpr std::string_view kOwnMountsAndStart = R"sh(
 set -- "$@" --bind "$sandbox" "$sandbox"
 for link in *; do
