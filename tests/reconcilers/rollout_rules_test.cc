@@ -316,15 +316,21 @@ TEST(RolloutRulesWithRoles, AMasterWaitsForOlderDataNodes) {
   run(scene, "data-0", "2.4.6");
   run(scene, "data-1", "2.3.3");
   run(scene, "master-0", "2.3.3");
-  const auto refused = [&] {
+  const auto refused = [&](reconcile::Before step) {
     const reconcile::Input input = scene.input();
-    const auto refusal = reconcile::first_refusal(reconcile::rules_for(reconcile::Before::kPreparing),
-                                                  reconcile::View(input), scene.node("master-0"));
+    const auto refusal = reconcile::first_refusal(step, reconcile::View(input), scene.node("master-0"));
     return refusal ? std::string(refusal->rule) : std::string();
   };
-  EXPECT_EQ(refused(), rule::kDataNodesBeforeMasters);
+  EXPECT_EQ(refused(reconcile::Before::kPreparing), rule::kDataNodesBeforeMasters);
+  EXPECT_EQ(refused(reconcile::Before::kRestart), rule::kDataNodesBeforeMasters);
+
+  // It was to be killed while it was out of the cluster. The kill was lost, and it has joined again.
+  scene.node("master-0").mutable_task()->set_kill_intended(true);
+  EXPECT_EQ(refused(reconcile::Before::kRestart), "") << "data-1 waits for this kill";
+
+  scene.node("master-0").mutable_task()->set_kill_intended(false);
   run(scene, "data-1", "2.4.6");
-  EXPECT_EQ(refused(), "");
+  EXPECT_EQ(refused(reconcile::Before::kPreparing), "");
 }
 
 TEST(RolloutRulesWithPlugins, TheNextNodeWaitsForThePluginsOfTheLastOne) {

@@ -134,7 +134,8 @@ std::optional<Refusal> others_have_joined(const View& view, const Node& node) {
 std::optional<Refusal> no_primary_starts(const View& view, const Node&) { return refuse_starting_primary(view); }
 
 std::optional<Refusal> data_before_masters(const View& view, const Node& node) {
-  if (!view.is_master_eligible(node)) return std::nullopt;
+  // A kill in the log cannot be withdrawn, and the data nodes wait for it: to wait for them would be a deadlock.
+  if (!view.is_master_eligible(node) || node.task().kill_intended()) return std::nullopt;
   const std::string& wanted = view.cluster().spec().version();
   if (running_version(view.cluster(), node) == wanted) return std::nullopt;
   for (const Node& other : view.cluster().nodes()) {
