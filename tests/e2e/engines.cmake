@@ -68,6 +68,7 @@ upgrade(upgrades upgrade_clients opensearch-2.19.1 opensearch-3.5.0)
 story(campaign gate campaign 3 1)
 story(campaign_of_eight upgrades campaign 8 2)
 story(chain upgrades chain)
+story(upgrade_zones upgrades upgrade_zones)
 
 # Current engines keep a core busy for most of a story: more at once would end no sooner, and miss their deadlines.
 get_directory_property(stories TESTS)

@@ -9,6 +9,7 @@
 
 #include <functional>
 
+#include "reconcilers/plan/facts/zone_awareness.h"
 #include "tests/reconcilers/scene.h"
 
 namespace esaas::test {
@@ -108,6 +109,14 @@ void upgraded_but_one(Scene& scene) {
   add_copy(scene, "logs", false, ShardState::kUnassigned, "");
 }
 
+/// The replica of "logs" is missing, and the new nodes are all in the zone of its primary.
+void upgraded_zone(Scene& scene) {
+  upgraded_but_one(scene);
+  scene.observation.shards.erase(scene.observation.shards.begin() + 1, scene.observation.shards.begin() + 3);
+  for (auto& node : *scene.cluster.mutable_nodes()) node.mutable_place()->set_zone("z1");
+  scene.node("data-3").mutable_place()->set_zone("z2");
+}
+
 void restarting(Scene& scene, const char* node) { scene.node(node).mutable_restart()->set_seq(5); }
 
 INSTANTIATE_TEST_SUITE_P(
@@ -176,6 +185,31 @@ INSTANTIATE_TEST_SUITE_P(
              [](Scene& scene) {
                upgraded_but_one(scene);
                scene.observation.shards.erase(scene.observation.shards.begin() + 2);
+             },
+             rule::kShardsAreAssignedAgain, ""},
+        Case{"unassigned_while_the_only_other_zone_is_older", upgraded_zone, "", ""},
+        Case{"unassigned_although_another_zone_has_a_new_node",
+             [](Scene& scene) {
+               upgraded_zone(scene);
+               scene.node("data-2").mutable_place()->set_zone("z2");
+             },
+             rule::kShardsAreAssignedAgain, ""},
+        Case{"unassigned_although_the_zone_may_have_two_of_three_copies",
+             [](Scene& scene) {
+               upgraded_zone(scene);
+               add_copy(scene, "logs", false, ShardState::kUnassigned, "");
+             },
+             rule::kShardsAreAssignedAgain, ""},
+        Case{"unassigned_although_a_node_without_a_zone_turns_awareness_off",
+             [](Scene& scene) {
+               upgraded_zone(scene);
+               scene.node("data-3").mutable_place()->clear_zone();
+             },
+             rule::kShardsAreAssignedAgain, ""},
+        Case{"unassigned_although_a_setting_turns_awareness_off",
+             [](Scene& scene) {
+               upgraded_zone(scene);
+               scene.observation.transient_settings.emplace().emplace_back().set_key(reconcile::kAwareness);
              },
              rule::kShardsAreAssignedAgain, ""},
         Case{"versions_that_do_not_work_together",

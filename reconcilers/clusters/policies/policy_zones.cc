@@ -13,15 +13,13 @@
 #include "reconcilers/clusters/policies/policy_runs.h"
 #include "reconcilers/engines/rest/requests.h"
 #include "reconcilers/plan/cluster_settings.h"
+#include "reconcilers/plan/facts/zone_awareness.h"
 #include "reconcilers/plan/requests/policy_requests.h"
 
 namespace esaas::reconcile {
 namespace {
 
 using state::Node;
-
-constexpr char kAwareness[] = "cluster.routing.allocation.awareness.attributes";
-constexpr char kByZone[] = "zone";
 
 /// How many nodes could take the copies of one that leaves, by zone. Those without one are under "".
 using Takers = std::map<std::string_view, std::size_t>;
@@ -32,7 +30,7 @@ std::string_view tier_of_node(const View& view, const Node& node) {
 }
 
 bool zones_have_room(const Takers& takers, std::size_t copies, std::size_t zones) {
-  const std::size_t in_a_zone = (copies + zones - 1) / zones;
+  const std::size_t in_a_zone = copies_per_zone_max(copies, zones);
   std::size_t nodes = 0;
   std::size_t room = 0;
   for (const auto& [zone, count] : takers) {

@@ -3,15 +3,18 @@
 #include <algorithm>
 #include <map>
 #include <set>
+#include <utility>
 
 #include "core/model/engine.h"
 #include "core/model/version.h"
 #include "core/state/launch_inputs.h"
+#include "reconcilers/plan/cluster_settings.h"
 #include "reconcilers/plan/facts/disk_room.h"
 #include "reconcilers/plan/facts/health.h"
 #include "reconcilers/plan/facts/logins.h"
 #include "reconcilers/plan/facts/shard_facts.h"
 #include "reconcilers/plan/facts/shard_limits.h"
+#include "reconcilers/plan/facts/zone_awareness.h"
 #include "reconcilers/plan/mesos_answer.h"
 
 namespace esaas::reconcile {
@@ -24,10 +27,33 @@ struct Placement {
   std::set<std::string_view> holders;
   std::string_view primary_on;
   std::uint32_t missing = 0;
+  bool is_relocating = false;  ///< then one copy has two holders
 };
 
-bool could_take(const View& view, const Placement& shard, const Node& node) {
-  if (shard.holders.contains(node.name())) return false;
+/// How many zones the engine spreads copies over; 0 without zone awareness.
+std::size_t count_zones(const View& view) {
+  const std::string* attributes = value_in_force(*view.fresh(), kAwareness);
+  if (attributes != nullptr && *attributes != kByZone) return 0;
+  std::set<std::string_view> zones;
+  for (const Node& node : view.cluster().nodes()) {
+    if (view.keeps_nothing(node) || !has_place(node)) continue;
+    if (node.place().zone().empty()) return 0;
+    if (view.holds_data(node) && view.is_listed(node)) zones.insert(node.place().zone());
+  }
+  return zones.size();
+}
+
+bool is_zone_full(const View& view, const Placement& shard, std::string_view zone, std::size_t zones) {
+  if (zones == 0 || shard.is_relocating) return false;
+  const auto in_zone = std::ranges::count_if(shard.holders, [&](std::string_view name) {
+    const Node* holder = state::find_node(view.cluster(), name);
+    return holder != nullptr && holder->place().zone() == zone;
+  });
+  return std::cmp_greater_equal(in_zone, copies_per_zone_max(shard.holders.size() + shard.missing, zones));
+}
+
+bool could_take(const View& view, const Placement& shard, const Node& node, std::size_t zones) {
+  if (shard.holders.contains(node.name()) || is_zone_full(view, shard, node.place().zone(), zones)) return false;
   // A copy is never allocated to a node that is older than its primary's.
   const Node* primary = state::find_node(view.cluster(), shard.primary_on);
   if (primary == nullptr) return true;
@@ -57,7 +83,10 @@ std::optional<Refusal> refuse_unassigned_shards(const View& view, bool skips_ful
     }
     if (copy.state == ShardState::kInitializing) ++starting;
     shard.holders.insert(copy.node);
-    if (!copy.relocating_to.empty()) shard.holders.insert(copy.relocating_to);
+    if (!copy.relocating_to.empty()) {
+      shard.holders.insert(copy.relocating_to);
+      shard.is_relocating = true;
+    }
     if (copy.primary) shard.primary_on = copy.node;
   }
   std::vector<const Node*> targets;
@@ -65,11 +94,12 @@ std::optional<Refusal> refuse_unassigned_shards(const View& view, bool skips_ful
     if (node.removing() || !view.holds_data(node) || !view.is_listed(node)) continue;
     if (!skips_full_nodes || !is_above_watermark(view.cluster(), *view.fresh(), node)) targets.push_back(&node);
   }
+  const std::size_t zones = count_zones(view);
   std::uint32_t waiting = 0;
   std::string_view example;
   for (const auto& [key, shard] : shards) {
     const bool is_waiting = shard.missing > 0 && std::ranges::any_of(targets, [&](const Node* node) {
-                              return could_take(view, shard, *node);
+                              return could_take(view, shard, *node, zones);
                             });
     if (!is_waiting) continue;
     example = key.first;

@@ -7,7 +7,7 @@
 namespace esaas::reconcile {
 
 std::optional<Refusal> refuse_starting_primary(const View& view);
-/// A copy that no node may hold (too few nodes, or all others of an older version) is no reason to wait.
+/// A copy that no node may hold is no reason to wait: the others are too few, older, or in zones that have their share.
 /// With `skips_full_nodes`, copies that only a full disk could take do not count.
 std::optional<Refusal> refuse_unassigned_shards(const View& view, bool skips_full_nodes = false);
 /// No copy is recovering, and nothing has changed for Settings::assignment_patience.
