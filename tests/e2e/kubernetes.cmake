@@ -1,6 +1,6 @@
 # On a real Kubernetes, each in a network of its own.
 story(kubernetes e2e kubernetes)
-foreach(name address move operators operations isolation chart zones company disruptions)
+foreach(name address move operators operations isolation chart zones company disruptions kept)
   story(kubernetes_${name} kubernetes kubernetes_${name})
   set_tests_properties(kubernetes_${name}_test PROPERTIES TIMEOUT 1500 RESOURCE_LOCK kubernetes)
 endforeach()

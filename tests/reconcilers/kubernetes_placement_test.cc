@@ -83,6 +83,19 @@ TEST_F(KubernetesPlacement, APlaceholderLeavesTheMachineOfAKeptLocalVolumeToItsN
   EXPECT_THAT(required(1), Not(HasSubstr("n2")));
 }
 
+TEST_F(KubernetesPlacement, APlaceholderOfAnotherSizeIsOutdated) {
+  const auto digest = [&](const char* purpose) { return digest_of(owner(), books_.nodes(1), affinity(1), purpose); };
+  model::Resources& size = *books_.mutable_nodes(1)->mutable_place()->mutable_resources();
+  size.set_mem_mib(16384);
+  const json::object placeholder = placeholder_manifest({owner(), books_.nodes(1), {}, affinity(1)});
+  const std::string large = text_at(placeholder, {"metadata", "annotations", kAffinityAnnotation});
+  const std::string of_task = digest(kTaskPurpose);
+  EXPECT_EQ(digest(kPlaceholderPurpose), large);
+  size.set_mem_mib(1024);
+  EXPECT_NE(digest(kPlaceholderPurpose), large);
+  EXPECT_EQ(digest(kTaskPurpose), of_task) << "a task that an earlier version launched is not dropped";
+}
+
 TEST_F(KubernetesPlacement, UnderKarpenterAPlaceholderNamesOnlyTheMachinesOfNodesThatMayHaveNoPod) {
   EXPECT_THAT(required(1), HasSubstr(R"("NotIn","values":["n1"])"));
   put_machine("n3", {{"karpenter.sh/nodepool", "default"}});

@@ -54,7 +54,7 @@ json::object pod_manifest(const PodSubject& subject, const std::string& name, co
   const Options& options = subject.owner.options;
   json::object manifest = manifest_of(subject.owner, Kind::kPod, name, subject.node.place().volume_id());
   labels_in(manifest)[kPurposeLabel] = purpose;
-  annotations_in(manifest)[kAffinityAnnotation] = digest_of(subject.owner, subject.affinity);
+  annotations_in(manifest)[kAffinityAnnotation] = digest_of(subject.owner, subject.node, subject.affinity, purpose);
   // kubectl drain and the cluster autoscaler refuse a Pod that has no controller. Any other owner's end would end it.
   set_owner(manifest, Kind::kNamespace, subject.space);
   json::object spec = subject.affinity;
@@ -149,9 +149,15 @@ std::optional<Duration> grace_for_stop(const state::Cluster& cluster, const stat
       .value_or(std::chrono::seconds{kUnroutedWithinS + haproxy::kRequestTimeoutS});
 }
 
-std::string digest_of(const Owner& owner, const json::object& affinity) {
+std::string digest_of(const Owner& owner, const state::Node& node, const json::object& affinity,
+                      std::string_view purpose) {
   const json::object added = overlay_part(owner.options, owner.cluster.tenant(), "pod");
-  return model::short_digest(serialize(affinity) + (added.empty() ? "" : serialize(added)));
+  std::string terms = serialize(affinity) + (added.empty() ? "" : serialize(added));
+  // A place on a kept volume keeps its name when it gets another size. The Pod's own requests would not tell, since a
+  // webhook may have changed them.
+  const model::Resources& size = node.place().resources();
+  if (purpose == kPlaceholderPurpose) terms += cpu_text(size.cpus_milli()) + " " + mib_text(size.mem_mib());
+  return model::short_digest(terms);
 }
 
 json::object placeholder_manifest(const PodSubject& subject) {

@@ -29,7 +29,8 @@ boost::json::object secret_manifest(const Owner& owner, const state::Node& node,
 /// The grace period with which the controller stops the node's Pod. Empty: the Pod's own.
 std::optional<Duration> grace_for_stop(const state::Cluster& cluster, const state::Node& node);
 
-/// Of what decides where a Pod may run.
-std::string digest_of(const Owner& owner, const boost::json::object& affinity);
+/// Of what decides where a Pod with this purpose may run.
+std::string digest_of(const Owner& owner, const state::Node& node, const boost::json::object& affinity,
+                      std::string_view purpose);
 
 }  // namespace esaas::kubernetes

@@ -179,7 +179,8 @@ std::string tend_placeholder(Round& round, const Subject& subject, const Ground&
     return obstacle_in(round.writes.create(round.cluster, Kind::kPod,
                                            placeholder_manifest({owner, subject.node, ground.space->meta, *affinity})));
   }
-  const bool is_outdated = pod->is_unschedulable && (!affinity || digest_of(owner, *affinity) != pod->affinity);
+  const bool is_outdated =
+      pod->is_unschedulable && (!affinity || digest_of(owner, subject.node, *affinity, pod->purpose) != pod->affinity);
   const bool is_astray = !pod->machine.empty() && machine_of_pod(round, subject) == nullptr;
   const std::string stuck = is_outdated || is_astray || !pod->task.empty() ? round.remove(Kind::kPod, pod->meta) : "";
   return pod->is_unschedulable && stuck.empty() ? pod->obstacle : stuck;

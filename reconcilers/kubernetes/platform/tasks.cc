@@ -47,7 +47,7 @@ bool is_outdated(const Round& round, const Subject& subject, const state::Node& 
   if (!pod.is_unschedulable) return false;
   const Owner owner = round.owner_of(subject.cluster);
   const auto affinity = affinity_of(owner, node, round.fleet().head, round.cache.machines);
-  return !affinity || digest_of(owner, *affinity) != pod.affinity;
+  return !affinity || digest_of(owner, node, *affinity, pod.purpose) != pod.affinity;
 }
 
 /// The kubelet mounts no deleted claim, and that claim does not go while the Pod has it.
