@@ -153,6 +153,9 @@ def keep_evidence(world):
         for log in root.glob("agent*/*/slaves/*/frameworks/*/executors/*/runs/latest/std*"):
             shutil.copy(log, folder / f"{log.parents[2].name}.{log.name}")
         shutil.copytree(world.esaas.data, folder / "data", ignore=shutil.ignore_patterns("of-another-program"))
+        # Last, because the kubelet may remove one meanwhile.
+        for log in world.kubernetes.root.glob("n*/log/pods/*/main/*.log") if world.kubernetes else ():
+            shutil.copy(log, folder / f"{log.parents[1].name}.{log.name}")
     world.journal.note(f"the logs are in {folder}")
 
 
