@@ -167,26 +167,32 @@ std::string tend_service(Round& round, const Subject& subject) {
 
 std::string tend_placeholder(Round& round, const Subject& subject, const Ground& ground) {
   const Pod* pod = subject.site.pod;
-  const Owner owner = round.owner_of(subject.cluster);
-  const auto affinity = affinity_of(owner, subject.node, round.fleet().head, round.cache.machines);
   // A deleted claim stays for as long as a Pod has it, and only then can it be made again.
   const bool holds_deleted_claim = subject.site.claim != nullptr && subject.site.claim->meta.is_deleted;
   if (holds_deleted_claim) return pod == nullptr ? "" : round.remove(Kind::kPod, pod->meta);
   if (pod == nullptr) {
+    const Owner owner = round.owner_of(subject.cluster);
+    const auto affinity = affinity_of(owner, subject.node, round.fleet().head, round.cache.machines);
     if (!affinity) return affinity.error().detail;
     // The scheduler would refuse it, and look at it again only after a pause.
     if (!ground.is_ready || (has_volume(subject.cluster, subject.node) && subject.site.claim == nullptr)) return {};
     return obstacle_in(round.writes.create(round.cluster, Kind::kPod,
                                            placeholder_manifest({owner, subject.node, ground.space->meta, *affinity})));
   }
-  const bool is_outdated =
-      pod->is_unschedulable && (!affinity || digest_of(owner, subject.node, *affinity, pod->purpose) != pod->affinity);
   const bool is_astray = !pod->machine.empty() && machine_of_pod(round, subject) == nullptr;
-  const std::string stuck = is_outdated || is_astray || !pod->task.empty() ? round.remove(Kind::kPod, pod->meta) : "";
+  const bool must_go = is_outdated(round, subject, subject.node, *pod) || is_astray || !pod->task.empty();
+  const std::string stuck = must_go ? round.remove(Kind::kPod, pod->meta) : "";
   return pod->is_unschedulable && stuck.empty() ? pod->obstacle : stuck;
 }
 
 }  // namespace
+
+bool is_outdated(const Round& round, const Subject& subject, const state::Node& node, const Pod& pod) {
+  if (!pod.is_unschedulable) return false;
+  const Owner owner = round.owner_of(subject.cluster);
+  const auto affinity = affinity_of(owner, node, round.fleet().head, round.cache.machines);
+  return !affinity || digest_of(owner, node, *affinity, pod.purpose) != pod.affinity;
+}
 
 void add_place_news(Round& round, const Subject& subject, Events& events) {
   const std::size_t first = events.size();

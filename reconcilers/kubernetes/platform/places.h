@@ -15,4 +15,8 @@ std::string tend_place(Round& round, const Subject& subject, const Ground& groun
 
 reconcile::LedgerLine ledger_line_of(Round& round, const Subject& subject);
 
+/// Whether `pod`, which is `node`'s, waits for a machine on terms that have changed. A Pod's affinity and size are
+/// fixed, so it has to be created again.
+bool is_outdated(const Round& round, const Subject& subject, const state::Node& node, const Pod& pod);
+
 }  // namespace esaas::kubernetes

@@ -12,6 +12,7 @@
 #include "reconcilers/kubernetes/manifests/place.h"
 #include "reconcilers/kubernetes/manifests/pod.h"
 #include "reconcilers/kubernetes/platform/budget.h"
+#include "reconcilers/kubernetes/platform/places.h"
 #include "reconcilers/kubernetes/platform/volumes.h"
 #include "reconcilers/nodes/volumes/adoption.h"
 #include "reconcilers/plan/kill_intent.h"
@@ -41,14 +42,6 @@ struct Status {
   std::string reason = {};
   std::string message = {};
 };
-
-/// Which machines a Pod may use cannot be changed, so one that waits by older terms is made anew.
-bool is_outdated(const Round& round, const Subject& subject, const state::Node& node, const Pod& pod) {
-  if (!pod.is_unschedulable) return false;
-  const Owner owner = round.owner_of(subject.cluster);
-  const auto affinity = affinity_of(owner, node, round.fleet().head, round.cache.machines);
-  return !affinity || digest_of(owner, node, *affinity, pod.purpose) != pod.affinity;
-}
 
 /// The kubelet mounts no deleted claim, and that claim does not go while the Pod has it.
 bool lacks_a_claim(const Round& round, const Pod& pod) {
