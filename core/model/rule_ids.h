@@ -195,6 +195,11 @@ inline constexpr char kWriteStopIsRefused[] = "write_stop_is_refused";
 /// All data nodes are back, and a shard has fewer copies than it should. No other can come, so after a minute the
 /// newest becomes the primary.
 inline constexpr char kNewestCopyIsMissing[] = "newest_copy_is_missing";
+/// Elasticsearch 2 cannot open the newest copy of a shard, for example because its disk is full or its translog is
+/// damaged. It retries, and the shard stays red. Remove the cause, or restore the index. To promote another copy, which
+/// may lack acknowledged writes, set `index.recovery.initial_shards` to `1` through the engine's API, and to `quorum`
+/// once the index is green.
+inline constexpr char kNewestCopyFails[] = "newest_copy_fails";
 
 // ---- Nodes that leave ----
 

@@ -16,6 +16,8 @@ struct ShardCopy {
   ShardState state = ShardState::kUnassigned;
   std::string node;           ///< the node's name; empty while unassigned
   std::string relocating_to;  ///< the target's name while relocating
+  /// When it last failed, by the master's clock; 0 if it has started since, or is missing for another reason.
+  std::int64_t failed_at_us = 0;
 };
 
 }  // namespace esaas::model

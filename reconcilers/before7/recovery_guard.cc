@@ -14,13 +14,13 @@
 #include "core/state/following.h"
 #include "core/state/launch_inputs.h"
 #include "core/state/removals.h"
+#include "reconcilers/before7/recovery_guard_nodes.h"
 #include "reconcilers/before7/write_stop.h"
 #include "reconcilers/engines/rest/errors.h"
 #include "reconcilers/engines/rest/requests.h"
 #include "reconcilers/plan/facts/allocation_setting.h"
 #include "reconcilers/plan/facts/assignment.h"
 #include "reconcilers/plan/facts/downtime.h"
-#include "reconcilers/plan/facts/growing.h"
 #include "reconcilers/plan/facts/shard_facts.h"
 #include "reconcilers/plan/requests/index_replicas.h"
 #include "reconcilers/plan/requests/request_series.h"
@@ -71,126 +71,31 @@ bool is_free(const IndexInfo& index, std::string_view by_default) {
   return index.initial_shards.empty() || index.initial_shards == kDefault || index.initial_shards == by_default;
 }
 
-// ---- Nodes ----
-
-/// It is about to stop, or has been stopped and may start again.
-bool is_in_step(const View& view, const Node& node) {
-  if (!view.holds_data(node)) return false;
-  // Somebody else stops it, as in a drain by Mesos.
-  if (node.task().state() == model::TASK_STATE_KILLING && !node.task().kill_intended()) return true;
-  if (node.removing()) return node.drain() == state::DRAIN_STATUS_FINISHED && is_reserved(node);
-  if (node.has_restart()) return is_recent(view, expected_back_at_us(node.restart())) || is_joined(node);
-  // A stop of all nodes was called off after their kills were logged. Those are now repeated one by one.
-  if (!node.has_growth())
-    return node.task().kill_intended() && is_joined(node) && !node.has_kept_volume() &&
-           view.cluster().phase() == state::CLUSTER_PHASE_RUNNING && !state::is_released(view.cluster());
-  if (is_stopped(node)) return is_recent(view, node.task().state_since_at_us());
-  if (node.task().kill_intended()) return true;
-  const auto status = node.growth().status();
-  return !view.is_paused() && (status == state::GROWTH_STATUS_INTENDED || status == state::GROWTH_STATUS_RESERVED);
-}
-
-/// A node that leaves empty makes no copy stale.
-bool needs_guard(const View& view, const Node& node) { return !node.removing() || view.copies_on(node) > 0; }
-
-std::vector<const Node*> nodes_in_step(const View& view) {
-  std::vector<const Node*> nodes;
-  for (const Node& node : view.cluster().nodes()) {
-    // A full restart ends the restarts of single nodes, but waits for a growth.
-    if (view.cluster().has_full_restart() && (!node.has_growth() || !is_joined(node))) continue;
-    if (is_in_step(view, node)) nodes.push_back(&node);
-  }
-  return nodes;
-}
-
-/// A slow cluster may show a crashed node only when it is back, and recovers over its stale copies.
-bool recovers_after_crash(const View& view, const Node& node) {
-  if (node.attempt() < 2 || !is_joined(node) || !is_recent(view, node.task().launched_at_us())) return false;
-  const auto& indices = view.fresh()->indices;
-  return std::ranges::any_of(view.fresh()->shards, [&](const ShardCopy& copy) {
-    if (is_in_sync(copy) || copy.primary || (!copy.node.empty() && copy.node != node.name())) return false;
-    const auto index = std::ranges::lower_bound(indices, copy.index, {}, &IndexInfo::name);
-    return index != indices.end() && !is_ours(*index) && index->created_at_us < node.task().launched_at_us();
-  });
-}
-
-/// Another one follows as soon as it may: in between the guards stay, for they would be set again at once.
-bool is_next(const View& view, const Node& node) {
-  if (node.removing() || !view.holds_data(node) || !may_run(node)) return false;
-  if (!state::runs_as_wanted(view.cluster(), node)) return true;
-  const auto& groups = view.cluster().spec().node_groups();
-  const auto group = std::ranges::find(groups, node.group(), &model::NodeGroup::name);
-  return group != groups.end() && !equal(node.resources(), group->resources()) && may_grow(node, group->resources());
-}
-
-bool is_more_to_come(const View& view, const Draft& draft) {
-  if (draft.has_action(action::kBeginRestart) || draft.has_action(action::kGrowPlace)) return true;
-  if (view.input().operation == nullptr || view.is_paused() || view.cluster().has_full_restart()) return false;
-  return std::ranges::any_of(view.cluster().nodes(), [&](const Node& node) { return is_next(view, node); });
-}
-
-bool has_leaving_node(const View& view) {
-  return std::ranges::any_of(view.cluster().nodes(), [&](const Node& node) {
-    return node.removing() && view.holds_data(node) && is_reserved(node);
-  });
-}
-
-/// No restart has begun or ended for long. This never removes a guard that protects something.
-bool is_long_ago(const View& view) {
-  std::int64_t last_at_us = 0;
-  for (const Node& node : view.cluster().nodes()) {
-    if (!view.holds_data(node)) continue;
-    last_at_us = std::max({last_at_us, expected_back_at_us(node.restart()), node.task().kill_intended_at_us(),
-                           node.task().launched_at_us()});
-  }
-  return !is_recent(view, last_at_us);
-}
-
-std::ptrdiff_t count_data_nodes(const View& view) {
-  return std::ranges::count_if(view.cluster().nodes(),
-                               [&](const Node& node) { return view.holds_data(node) && node.attempt() > 0; });
-}
-
-/// Data nodes that are not members, and whose volume may have the newest copy.
-std::vector<std::string> nodes_away(const View& view) {
-  std::vector<std::string> away;
-  for (const Node& node : view.cluster().nodes()) {
-    if (!view.holds_data(node) || !node.ever_joined()) continue;
-    const bool has_volume = has_place(node) || node.has_kept_volume();
-    if (!has_volume || node.declared_lost() || is_given_up(node)) continue;
-    // The master lists a node that hangs for over a minute.
-    const auto member = view.evidence().members.find(node.name());
-    const bool is_there =
-        member != view.evidence().members.end() && (member->second.has_answered || !view.fresh()->asked.nodes);
-    if (!is_joined(node) || !is_there) away.push_back(node.name());
-  }
-  return away;
-}
-
-/// The observation is of after every data node's last coming or going: a node that was stopped a moment ago has its
-/// copies in one from before, and all of them would seem to be started.
-bool knows_of_every_node(const View& view) {
-  return std::ranges::all_of(view.cluster().nodes(), [&](const Node& node) {
-    if (!view.holds_data(node) || !node.has_task()) return true;
-    return (is_joined(node) && view.is_listed(node)) || view.answers_without(node);
-  });
-}
-
 // ---- Indices ----
 
 struct Copies {
   bool all_started = true;
   bool primary_is_nowhere = false;
+  bool primary_fails = false;
 };
 using CopiesByIndex = std::map<std::string_view, Copies>;
 
+/// 2.x retries a failed recovery at once and without end, so the copy alternates between initializing and unassigned.
+bool is_failing(const View& view, const ShardCopy& copy) {
+  if (copy.failed_at_us == 0) return false;
+  return copy.state == ShardState::kInitializing ||
+         view.fresh()->observed_at < from_us(copy.failed_at_us) + kAskedEverybody;
+}
+
 CopiesByIndex copies_by_index(const View& view) {
-  const bool knows = knows_of_every_node(view);
+  const bool knows = guard::knows_of_every_node(view);
   CopiesByIndex indices;
   for (const ShardCopy& copy : view.fresh()->shards) {
     Copies& copies = indices[copy.index];
     copies.all_started = copies.all_started && knows && is_in_sync(copy);
-    if (copy.primary && copy.state == ShardState::kUnassigned) copies.primary_is_nowhere = true;
+    if (!copy.primary) continue;
+    copies.primary_fails |= is_failing(view, copy);
+    copies.primary_is_nowhere |= copies.primary_fails || copy.state == ShardState::kUnassigned;
   }
   return indices;
 }
@@ -198,7 +103,7 @@ CopiesByIndex copies_by_index(const View& view) {
 /// Of a single copy there is none that could be older.
 bool may_be_guarded(const View& view, const IndexInfo& index, const CopiesByIndex& indices) {
   const std::string_view by_default = default_of(view.cluster());
-  if (by_default == kFull || index.replicas == 0 || count_data_nodes(view) < 2) return false;
+  if (by_default == kFull || index.replicas == 0 || guard::count_data_nodes(view) < 2) return false;
   if (!index.open) return is_free(index, by_default);
   if (!is_free(index, by_default) && index.initial_shards != kAllCopies) return false;
   const auto copies = indices.find(index.name);
@@ -284,19 +189,31 @@ void say_again(const View& view, Draft& draft, std::string_view rule, std::strin
 
 // ---- Red because of it ----
 
-std::vector<std::string> red_ones(const View& view, const CopiesByIndex& indices) {
+/// The guarded indices that lack a primary, by whether one of them fails.
+std::vector<std::string> red_ones(const View& view, const CopiesByIndex& indices, bool fails) {
   std::vector<std::string> names;
   for (const IndexInfo& index : view.fresh()->indices) {
     const auto copies = indices.find(index.name);
-    if (is_ours(index) && copies != indices.end() && copies->second.primary_is_nowhere) names.push_back(index.name);
+    if (!is_ours(index) || copies == indices.end()) continue;
+    if (copies->second.primary_is_nowhere && copies->second.primary_fails == fails) names.push_back(index.name);
   }
   return names;
+}
+
+/// The cause may pass, as a full disk does. So only a person gives up the writes that this copy alone may have.
+void hold_failing(Draft& draft, const std::vector<std::string>& names) {
+  if (names.empty()) return;
+  draft.hold(rule::kNewestCopyFails, "",
+             {fmt::format("The newest copy of a shard of {} has failed, and Elasticsearch retries it. The log of its "
+                          "node has the cause. If the copy cannot be repaired, see newest_copy_fails in the manual.",
+                          listed(names)),
+              {figure("indices", names.size())}});
 }
 
 /// Returns whether no further copy can come.
 bool hold_red(const View& view, Draft& draft, const std::vector<std::string>& names) {
   if (names.empty()) return false;
-  const std::vector<std::string> away = nodes_away(view);
+  const std::vector<std::string> away = guard::nodes_away(view);
   std::string why = fmt::format(
       "No shard copy of {} is promoted to primary until all copies are found: a missing copy may have newer writes.",
       listed(names));
@@ -319,10 +236,11 @@ bool hold_red(const View& view, Draft& draft, const std::vector<std::string>& na
 void set_guards(const View& view, Draft& draft, const CopiesByIndex& indices, const std::vector<std::string>& exposed,
                 const std::vector<std::string>& released) {
   const bool is_2x = is_of_2x(view);
-  const bool is_one_away = !nodes_away(view).empty();
+  const bool is_one_away = !guard::nodes_away(view).empty();
   const bool has_everybody = !is_one_away && view.knows_of_last_change();
-  const bool stops_a_node =
-      is_2x && std::ranges::any_of(nodes_in_step(view), [&](const Node* node) { return needs_guard(view, *node); });
+  const bool stops_a_node = is_2x && std::ranges::any_of(guard::nodes_in_step(view), [&](const Node* node) {
+                              return guard::needs_guard(view, *node);
+                            });
   const IndexNames refused = read_only_indices(view);
   std::map<std::string_view, std::vector<std::string>> by_value;
   for (const IndexInfo& index : view.fresh()->indices) {
@@ -355,7 +273,7 @@ void set_guards(const View& view, Draft& draft, const CopiesByIndex& indices, co
 IndexNames lacking_on_some_node(const View& view) {
   std::map<ShardKey, std::ptrdiff_t> in_sync;
   for (const ShardCopy& copy : view.fresh()->shards) in_sync[key_of(copy)] += is_in_sync(copy) ? 1 : 0;
-  const std::ptrdiff_t data_nodes = count_data_nodes(view);
+  const std::ptrdiff_t data_nodes = guard::count_data_nodes(view);
   IndexNames names;
   for (const ShardCopy& copy : view.fresh()->shards) {
     if (in_sync[key_of(copy)] < data_nodes) names.insert(copy.index);
@@ -366,8 +284,9 @@ IndexNames lacking_on_some_node(const View& view) {
 /// Names of those that are guarded and need not be any more.
 std::vector<std::string> no_longer_guarded(const View& view, const Draft& draft, const CopiesByIndex& indices,
                                            bool stops_nodes, bool red_in_vain) {
-  const bool stays = stops_nodes || has_leaving_node(view) || (is_more_to_come(view, draft) && !is_long_ago(view));
-  const bool knows = knows_of_every_node(view);
+  const bool stays = stops_nodes || guard::has_leaving_node(view) ||
+                     (guard::is_more_to_come(view, draft) && !guard::is_long_ago(view));
+  const bool knows = guard::knows_of_every_node(view);
   const IndexNames lacking = lacking_on_some_node(view);
   std::vector<std::string> names;
   for (const IndexInfo& index : view.fresh()->indices) {
@@ -375,7 +294,7 @@ std::vector<std::string> no_longer_guarded(const View& view, const Draft& draft,
     const auto found = indices.find(index.name);
     const Copies copies = found == indices.end() ? Copies{} : found->second;
     const bool none_is_stale = copies.all_started || (knows && !lacking.contains(index.name));
-    if ((!stays && none_is_stale) || (red_in_vain && copies.primary_is_nowhere)) {
+    if ((!stays && none_is_stale) || (red_in_vain && copies.primary_is_nowhere && !copies.primary_fails)) {
       names.push_back(index.name);
     }
   }
@@ -396,6 +315,17 @@ IndexNames asked_in_vain(const View& view) {
   return names;
 }
 
+/// A slow cluster may show a crashed node only when it is back, and recovers over its stale copies.
+bool recovers_after_crash(const View& view, const Node& node) {
+  if (node.attempt() < 2 || !is_joined(node) || !is_recent(view, node.task().launched_at_us())) return false;
+  const auto& indices = view.fresh()->indices;
+  return std::ranges::any_of(view.fresh()->shards, [&](const ShardCopy& copy) {
+    if (is_in_sync(copy) || copy.primary || (!copy.node.empty() && copy.node != node.name())) return false;
+    const auto index = std::ranges::lower_bound(indices, copy.index, {}, &IndexInfo::name);
+    return index != indices.end() && !is_ours(*index) && index->created_at_us < node.task().launched_at_us();
+  });
+}
+
 bool may_leave_stale_copies(const View& view) {
   const auto was_unblocked = [&](const auto& request) {
     return request.purpose() == kSetGuard && is_unblocked(view, request);
@@ -406,14 +336,14 @@ bool may_leave_stale_copies(const View& view) {
     return is_unseen || recovers_after_crash(view, node);
   };
   if (std::ranges::any_of(view.cluster().requests(), was_unblocked)) return true;
-  return !view.cluster().has_full_restart() && (!nodes_away(view).empty() || has_leaving_node(view) ||
+  return !view.cluster().has_full_restart() && (!guard::nodes_away(view).empty() || guard::has_leaving_node(view) ||
                                                 std::ranges::any_of(view.cluster().nodes(), may_be_stale));
 }
 
 /// Names of the unguarded indices of which some volume may have a stale copy.
 std::vector<std::string> exposed_to_stale_copies(const View& view) {
   const std::string_view by_default = default_of(view.cluster());
-  if (by_default == kFull || count_data_nodes(view) < 2) return {};
+  if (by_default == kFull || guard::count_data_nodes(view) < 2) return {};
   const IndexNames read_only = read_only_indices(view);
   const IndexNames lacking = lacking_on_some_node(view);
   IndexNames exposed;
@@ -430,7 +360,7 @@ std::vector<std::string> exposed_to_stale_copies(const View& view) {
 
 /// Names of the indices that are to be guarded before the node stops.
 std::vector<std::string> unguarded_for(const View& view, const Node& node) {
-  if (!needs_guard(view, node)) return {};
+  if (!guard::needs_guard(view, node)) return {};
   const CopiesByIndex indices = copies_by_index(view);
   const IndexNames read_only = read_only_indices(view);
   std::vector<std::string> names;
@@ -486,7 +416,7 @@ bool is_of_2x(const View& view) {
 
 void reconcile_recovery_guard(const View& view, Draft& draft) {
   if (!can::kPromoteByVersion.contains(view.cluster().spec().version())) return;
-  const bool in_step = !nodes_in_step(view).empty();
+  const bool in_step = !guard::nodes_in_step(view).empty();
   const bool stops_all = view.cluster().full_restart().prepared() && !view.cluster().full_restart().stopped();
   if (!in_step && stops_all && (view.fresh() == nullptr || view.is_known_and_not_red())) return;
   const auto is_member = [&](const Node& node) { return !view.is_companion(node) && is_joined(node); };
@@ -494,8 +424,8 @@ void reconcile_recovery_guard(const View& view, Draft& draft) {
   if (view.fresh() != nullptr && std::ranges::none_of(view.cluster().nodes(), is_member)) return;
   const bool waits = repeat_unanswered(view, draft, {kSetGuard, kTakeGuardAway});
   if (waits || !sees_all_answers(view)) {
-    for (const std::string_view rule :
-         {rule::kWaitsForNewestCopy, rule::kNewestCopyIsMissing, rule::kRecoveryGuardIsRefused}) {
+    for (const std::string_view rule : {rule::kWaitsForNewestCopy, rule::kNewestCopyIsMissing, rule::kNewestCopyFails,
+                                        rule::kRecoveryGuardIsRefused}) {
       say_again(view, draft, rule, "");
     }
     if (state::timer_since(view.cluster(), Timer::NEWEST_COPY)) draft.wait(Timer::NEWEST_COPY);
@@ -506,7 +436,8 @@ void reconcile_recovery_guard(const View& view, Draft& draft) {
   const bool is_exposed = is_of_2x(view) && may_leave_stale_copies(view);
   if (!in_step && !has_guards && !is_exposed) return;
   const CopiesByIndex indices = copies_by_index(view);
-  const bool red_in_vain = hold_red(view, draft, red_ones(view, indices));
+  hold_failing(draft, red_ones(view, indices, /*fails=*/true));
+  const bool red_in_vain = hold_red(view, draft, red_ones(view, indices, /*fails=*/false));
   const auto names = no_longer_guarded(view, draft, indices, in_step || stops_all, red_in_vain);
   set_guards(view, draft, indices, is_exposed ? exposed_to_stale_copies(view) : std::vector<std::string>(), names);
   std::string why;
@@ -524,11 +455,12 @@ bool wait_for_guard(const View& view, Draft& draft, const Node* node) {
   // Whoever lets a node of a silent cluster stop has overridden the rules.
   if (view.fresh() == nullptr || !is_of_2x(view) || is_overridden(view, rule::kWaitsForRecoveryGuard, name))
     return true;
-  if (is_ending_writes(view) || (node != nullptr && (!is_joined(*node) || !is_in_step(view, *node)))) return true;
-  if (node != nullptr && !needs_guard(view, *node)) return true;
+  if (is_ending_writes(view) || (node != nullptr && (!is_joined(*node) || !guard::is_in_step(view, *node))))
+    return true;
+  if (node != nullptr && !guard::needs_guard(view, *node)) return true;
   std::vector<std::string> names = node == nullptr ? exposed_to_stale_copies(view) : unguarded_for(view, *node);
   // A removal of the guard may be newer than the observation.
-  const bool is_known = sees_all_answers(view) && knows_of_every_node(view);
+  const bool is_known = sees_all_answers(view) && guard::knows_of_every_node(view);
   if (names.empty() && node == nullptr && heals_before_full_restart(view)) {
     repeat_unanswered(view, draft, {kSetGuard, kTakeGuardAway});
     draft.hold(rule::kWaitsForRecoveryGuard, name,
@@ -574,7 +506,7 @@ bool wait_for_guard_to_go(const View& view, Draft& draft, std::string_view what)
   if (is_guard_gone(view) || is_overridden(view, rule::kWaitsForRecoveryGuard, "")) return true;
   // A copy that cannot be assigned keeps its guard for as long, but not the operation.
   const model::Health& health = view.fresh()->health;
-  if (health.unassigned_shards() > 0 && health.initializing_shards() == 0 && is_long_ago(view)) return true;
+  if (health.unassigned_shards() > 0 && health.initializing_shards() == 0 && guard::is_long_ago(view)) return true;
   if (!sees_all_answers(view)) {
     say_again(view, draft, rule::kWaitsForRecoveryGuard, "");
     draft.check_soon();

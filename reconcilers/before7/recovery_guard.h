@@ -18,7 +18,8 @@
 // returns stale, so it follows the guard.
 //
 // No guard ends by the clock (law 9). An index that lacks a primary loses it only when every data node is a member or
-// a person has given it up: no copy can come any more, and the engine promotes the newest that it finds.
+// a person has given it up: no copy can come any more, and the engine promotes the newest that it finds. While
+// the newest copy fails to recover, the index keeps "all", and the engine retries that copy.
 //
 // Elasticsearch alone remembers it. "all" is a synonym of "full", the value that its documentation names: "all" and
 // those numbers are ours wherever they are seen, whatever became of the controller, the operation, or a request that

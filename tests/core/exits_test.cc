@@ -162,6 +162,7 @@ std::set<std::string> all_rules() {
                            rule::kIndexVersionsAreKnown,
                            rule::kLeavingNodeMustJoinToBeDrained,
                            rule::kLedgerDiffers,
+                           rule::kNewestCopyFails,
                            rule::kNewestCopyIsMissing,
                            rule::kRecoveryGuardIsRefused,
                            rule::kRequestsEndFirst,

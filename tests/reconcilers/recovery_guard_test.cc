@@ -613,6 +613,52 @@ TEST(RecoveryGuard, KeepsTheIndexRedForAMinuteOnceAllNodesAreThere) {
   EXPECT_THAT(asked(scene), ElementsAre("/books/_settings quorum"));
 }
 
+/// All nodes are members. The primary of "books" failed that long ago, and is now on `node` or unassigned.
+Scene failed(const std::string& value, Duration ago, const std::string& node = {}) {
+  Scene scene = red(value);
+  scene.observation.nodes = {"data-0", "data-1", "data-2"};
+  scene.node("data-0").mutable_task()->set_joined(true);
+  reconcile::ShardCopy& primary = scene.observation.shards[0];
+  primary.failed_at_us = to_us(scene.now - ago);
+  primary.node = node;
+  if (!node.empty()) primary.state = ShardState::kInitializing;
+  return scene;
+}
+
+TEST(RecoveryGuard, StaysAsItIsWhileTheNewestCopyFails) {
+  for (const char* node : {"", "data-0"}) {
+    EXPECT_THAT(asked(failed("+9999", seconds{1}, node)), ElementsAre("/books/_settings all")) << node;
+    EXPECT_THAT(asked(failed("quorum", seconds{1}, node)), IsEmpty()) << node;
+    Scene scene = failed("all", seconds{1}, node);
+    test::start_timer(scene.cluster, event::Timer::NEWEST_COPY, "", scene.now - minutes{600});
+    EXPECT_THAT(asked(scene), IsEmpty()) << node;
+    EXPECT_TRUE(scene.holds(rule::kNewestCopyFails, "")) << node;
+    EXPECT_FALSE(scene.holds(rule::kNewestCopyIsMissing, "")) << node;
+  }
+  EXPECT_TRUE(failed("all", minutes{30}, "data-0").holds(rule::kNewestCopyFails, "")) << "one try may take long";
+}
+
+TEST(RecoveryGuard, StaysOnAFailingIndexWhenAnotherLosesIt) {
+  Scene scene = failed("all", seconds{1});
+  add_index(scene, "logs", {"", ""}, "all");
+  for (auto& copy : scene.observation.shards) copy.state = ShardState::kUnassigned;
+  test::start_timer(scene.cluster, event::Timer::NEWEST_COPY, "", scene.now - minutes{1});
+  EXPECT_THAT(asked(scene), ElementsAre("/logs/_settings quorum"));
+}
+
+TEST(RecoveryGuard, IsTakenAwayWhenItKeepsAFailedCopyFromBeingRetried) {
+  Scene scene = failed("all", minutes{2});
+  EXPECT_TRUE(scene.holds(rule::kNewestCopyIsMissing, ""));
+  test::start_timer(scene.cluster, event::Timer::NEWEST_COPY, "", scene.now - minutes{1});
+  EXPECT_THAT(asked(scene), ElementsAre("/books/_settings quorum"));
+}
+
+TEST(RecoveryGuard, IsRaisedWhenANodeLeavesWhileTheNewestCopyFails) {
+  Scene scene = red("all");
+  scene.observation.shards[0].failed_at_us = to_us(scene.now - seconds{1});
+  EXPECT_THAT(asked(scene), ElementsAre("/books/_settings +9999"));
+}
+
 TEST(RecoveryGuard, CountsOnWhileTheClusterCanNotBeSeen) {
   Scene scene = red();
   hold(scene, rule::kWaitsForNewestCopy, minutes{5});

@@ -34,7 +34,8 @@ inline constexpr std::string_view kRoutingPath =
     "nodes.*.name,nodes.*.ephemeral_id,"
     "routing_table.indices.*.shards.*.state,routing_table.indices.*.shards.*.primary,"
     "routing_table.indices.*.shards.*.node,routing_table.indices.*.shards.*.relocating_node,"
-    "routing_table.indices.*.shards.*.shard";
+    "routing_table.indices.*.shards.*.shard,routing_table.indices.*.shards.*.unassigned_info.reason,"
+    "routing_table.indices.*.shards.*.unassigned_info.at";
 /// Index names have no capitals, so this pattern selects none.
 inline constexpr std::string_view kVotesPath =
     "/_cluster/state/nodes,metadata/NONE*?master_timeout=2s&filter_path=nodes.*.name,nodes.*.ephemeral_id,"

@@ -197,6 +197,20 @@ TEST(ObservationParser, NamesAnExclusionThatWasMadeByAnIdByIt) {
   EXPECT_THAT(*seen.voting_exclusions, ElementsAre("#QLRcULwrSSqjFnPOH54bmQ", "data-3"));
 }
 
+TEST(ObservationParser, ReadsWhenACopyFailed) {
+  const auto failed_at_us = [](const std::string& reason, const std::string& at) {
+    const std::string copy = R"({"state":"UNASSIGNED","primary":true,"shard":0,"unassigned_info":{"reason":")" +
+                             reason + R"(","at":")" + at + R"("}})";
+    Observation seen;
+    EXPECT_TRUE(parse_cluster_state(
+        state_with(R"(,"routing_table":{"indices":{"books":{"shards":{"0":[)" + copy + "]}}}}"), "search", seen));
+    return seen.shards.at(0).failed_at_us;
+  };
+  EXPECT_EQ(failed_at_us("ALLOCATION_FAILED", "1970-01-01T00:01:00.250Z"), 60'250'000);
+  EXPECT_EQ(failed_at_us("ALLOCATION_FAILED", "yesterday"), 0);
+  EXPECT_EQ(failed_at_us("NODE_LEFT", "1970-01-01T00:01:00.250Z"), 0);
+}
+
 /// As 2.3.3 and 2.4.6 show it.
 TEST(ObservationParser, ReadsHowManyCopiesAnIndexWaitsFor) {
   const auto index = [](const std::string& name, const std::string& settings) {
