@@ -13,6 +13,7 @@
 #include "core/model/capabilities.h"
 #include "core/state/following.h"
 #include "core/state/launch_inputs.h"
+#include "core/state/outside.h"
 #include "core/state/removals.h"
 #include "reconcilers/before7/recovery_guard_nodes.h"
 #include "reconcilers/before7/write_stop.h"
@@ -433,7 +434,8 @@ void reconcile_recovery_guard(const View& view, Draft& draft) {
   }
   const bool has_guards = std::ranges::any_of(view.fresh()->indices,
                                               [&](const IndexInfo& index) { return has_removable_guard(view, index); });
-  const bool is_exposed = is_of_2x(view) && may_leave_stale_copies(view);
+  // A watched cluster gets no new guard: its owner has not made it depend on the controller.
+  const bool is_exposed = is_of_2x(view) && !state::is_watched(view.cluster()) && may_leave_stale_copies(view);
   if (!in_step && !has_guards && !is_exposed) return;
   const CopiesByIndex indices = copies_by_index(view);
   hold_failing(draft, red_ones(view, indices, /*fails=*/true));

@@ -45,8 +45,22 @@ class TakeOver(ClusterStory):
         assert f"Cluster {NAME} runs {VERSION}" in words(said) and "indices.fielddata.cache.size=20%" in words(said), said
         assert "room for" not in words(said) and not self.esaas.get("/v1/clusters")["items"]
 
+    def restart_by_owner(self):
+        self.old.ask("/shelf", {"settings": {"number_of_shards": 3, "number_of_replicas": 1}}, "PUT")
+        self.old.ask("/_cluster/health?wait_for_status=green")
+        self.old.stop("es-d2")
+        self.esaas.wait("it is missed", lambda: self.holds("waits_for_old_node"), 120)
+        self.old.start("es-d2")
+
+        def is_back():
+            assert "initial_shards" not in str(self.old.ask("/shelf/_settings")), "a watched cluster gets no recovery guard"
+            return self.old.is_whole() and not self.holds("waits_for_old_node")
+        self.esaas.wait("it is back", is_back, 120)
+        self.old.ask("/shelf", None, "DELETE")
+
     def only_watch(self):
         self.do("adopt", "--from", self.url, "--tenant", "shop", "--despite-obstacles")
+        self.restart_by_owner()
         self.do("proxy set", "--count", "1")
         place = self.esaas.nodes(self.name)["proxy-0"]["place"]
         self.proxy = f"{place['address']}:{place['http_port']}"
