@@ -108,6 +108,13 @@ Result<void> check_outside(const state::Cluster& cluster, const Request& request
     return conflict(fmt::format(
         "cluster {} has nodes outside, which would lose shards and votes: move it to one side first", cluster.name()));
   }
+  // A move may drain an old node before it adds one of its own, and a deleted cluster takes no setting back.
+  if (request.has_delete_() && !cluster.spec().outside()) {
+    return conflict(
+        fmt::format("cluster {} is being taken over, and would keep the settings of that move: cancel the "
+                    "move, or move it outside first",
+                    cluster.name()));
+  }
   if (!needs_own_nodes(cluster, request)) return {};
   return conflict(fmt::format("cluster {} runs on nodes that ESaaS has not started: {} needs it to be moved first",
                               cluster.name(), model::kind_of(request)));

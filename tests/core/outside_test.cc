@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "core/events/event.pb.h"
+#include "core/model/platforms.h"
 
 namespace esaas::command {
 namespace {
@@ -20,6 +21,19 @@ TEST(OldNode, AMemberCountsAsDisabledOnlyIfItWasToStopAndTheClusterIsSilent) {
       EXPECT_TRUE(declare_disabled(cluster, node, ""));
     }
   }
+}
+
+TEST(AdoptedCluster, CannotBeDeletedOnceItsMoveHasBegun) {
+  state::Cluster cluster;
+  cluster.mutable_outside();
+  cluster.add_nodes()->mutable_place()->set_agent_id(model::agent_id_on(model::kOutside, "old-host"));
+  model::Request request;
+  request.mutable_delete_();
+  const auto moving = check_outside(cluster, request);
+  ASSERT_FALSE(moving);
+  EXPECT_TRUE(moving.error().detail.contains("is being taken over")) << moving.error().detail;
+  cluster.mutable_spec()->set_outside(true);
+  EXPECT_TRUE(check_outside(cluster, request));
 }
 
 }  // namespace

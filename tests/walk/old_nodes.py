@@ -35,7 +35,7 @@ def tend(world, _service=None, _dice=None):
             return old.stop(name)
         if status == "stopped" and name not in old.processes:
             return world.request("cluster", "old-node", "disabled", cluster["name"], name)
-    need(all(statuses[name] == "in_use" for name in old.processes))
+    need(all(statuses.get(name) == "in_use" for name in old.processes))
     asked = need([hold["why"] for hold in cluster["holds"] if "Start one more old node" in hold["why"]])[0]
     name = need(sorted(set(old.hosts) - set(old.processes)))[0]
     world.journal.note(f"  the owner starts {name}")
