@@ -246,6 +246,10 @@ class Settling:
                 assert told["conditions"] or not why.startswith("Nothing blocks"), f"{operation} waits without a condition"
                 return self.take("cancel", operation, f"does not go on: {why}", self.control, "cancel", operation)
 
+    def has_only_exits(self, name):
+        """No operation of the cluster is left to cancel. An exit may keep the count of the one that it has replaced."""
+        return all(each["id"] in self.begun for each in self.operations if each["cluster"] == name)
+
     def control(self, verb, operation):
         self.world.request("operation", verb, operation)
 
@@ -285,7 +289,7 @@ class Settling:
                 self.take("start empty", name, hold["why"], self.start_empty, service, cluster)
             if "lower its replicas" in hold["why"] or hold["rule"] == "writes_lack_copies":
                 self.keep_one_replica(service, cluster, hold["why"])
-            if hold["rule"] == "waits_for_offer" and not asked and unchanged_seconds > 60:
+            if hold["rule"] == "waits_for_offer" and "scale" not in asked and self.has_only_exits(name) and unchanged_seconds > 60:
                 self.take("fewer nodes", name, hold["why"], leave_a_machine_spare, world, cluster)
             act, after_seconds = EXITS.get(hold["rule"], (None, 0))
             if act and unchanged_seconds >= after_seconds:
