@@ -128,9 +128,10 @@ inline constexpr char kAnswerIsTooLarge[] = "answer_is_too_large";
 /// a day old or two minutes older than the outage, a volume was given up since, the cluster was undeleted, or a data
 /// node has no volume. In those cases restore the volume or the index. If the shard never held a document, start it
 /// empty: `GET /_shard_stores?status=red` lists it without `stores`, and `POST /_cluster/reroute` takes `{"commands":
-/// [{"allocate": {"index": "INDEX", "shard": 0, "node": "data-0", "allow_primary": true}}]}`. That erases any copy of
-/// the shard that comes back later, and a shard whose node is only away has no `stores` either. So first check that
-/// every data node has joined with its disk mounted, and that no [kept volume](second-chance.md) may hold the shard.
+/// [{"allocate": {"index": "INDEX", "shard": 0, "node": "data-0", "allow_primary": true}}]}`. Send
+/// `POST /INDEX/_flush?force=true` at once, or the shard may not open again. The allocation erases any copy of the
+/// shard that comes back later, and a shard whose node is only away has no `stores` either. So first check that every
+/// data node has joined with its disk mounted, and that no [kept volume](second-chance.md) may hold the shard.
 /// From 5 on, if every current copy was given up, the engine's `allocate_stale_primary` starts one that is left.
 inline constexpr char kClusterIsNotRed[] = "cluster_is_not_red";
 /// Can be overridden. The cluster has just become red, and the node that left may have the missing shard.

@@ -4,7 +4,9 @@
 
 #include <algorithm>
 #include <chrono>
+#include <set>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "core/events/event.pb.h"
@@ -23,6 +25,7 @@ constexpr Duration kAgeMax = std::chrono::hours{24};
 constexpr Duration kPauseMin = std::chrono::minutes{1};
 constexpr Duration kPauseMax = std::chrono::hours{1};
 constexpr std::size_t kCommandsMax = 500;
+constexpr std::string_view kCommitAbandoned = "policy_commit_abandoned_shards";
 
 /// Empty when one that may have files of a shard is not there to tell.
 std::vector<std::string> data_nodes(const View& view) {
@@ -58,9 +61,23 @@ std::vector<ShardName> abandoned_shards(const View& view, std::size_t count_max)
   return shards;
 }
 
+/// The failed start may have left a Lucene commit. 2.x keeps that, and it names a translog that the new start replaces:
+/// without a new commit, the shard would never open again. A flush waits up to a minute for the primary.
+void commit_once_started(Draft& draft, const std::vector<ShardName>& shards) {
+  std::set<std::string> indices;
+  for (const ShardName& shard : shards) indices.insert(shard.index);
+  for (const std::string& part : joined_in_parts({indices.begin(), indices.end()})) {
+    const std::string path =
+        "/" + path_escaped(part) + "/_flush?force=true&wait_if_ongoing=true&ignore_unavailable=true";
+    draft.act(action::kAskElasticsearch,
+              intent_of({.purpose = std::string(kCommitAbandoned), .subject = part, .method = "POST", .path = path}));
+  }
+}
+
 }  // namespace
 
 void reconcile_abandoned_shards(const View& view, Draft& draft) {
+  if (repeat_unanswered(view, draft, {kCommitAbandoned})) return;
   if (!view.cluster().has_outage() || !sees_all_answers(view) || view.fresh()->shards_without_files.empty()) return;
   const std::vector<std::string> nodes = data_nodes(view);
   if (nodes.empty() || is_restoring(view)) return;
@@ -85,6 +102,7 @@ void reconcile_abandoned_shards(const View& view, Draft& draft) {
                        .warrant = seen_since(
                            view, to_us(due),
                            "These shards never started: their indices are new, and no node has files of them.")}));
+  commit_once_started(draft, shards);
 }
 
 }  // namespace esaas::reconcile

@@ -9,7 +9,7 @@
 //   - no data node has given up a volume since the index was created;
 //   - no restore is under way.
 //
-// A request is never repeated: each try is decided on a new answer. Pure.
+// That request is never repeated: each try is decided on a new answer. A forced flush follows it. Pure.
 
 #include "reconcilers/plan/draft.h"
 

@@ -2,6 +2,8 @@
 
 import os
 import pathlib
+import shutil
+import signal
 import sys
 import time
 
@@ -33,10 +35,48 @@ def has_failed(cluster, index):
     return shard["state"] == "UNASSIGNED" and shard["unassigned_info"]["reason"] == "ALLOCATION_FAILED"
 
 
+def interrupt_first_start(cluster, index):
+    """As a kill does between the shard's first commit and its state file."""
+    esaas = cluster.esaas
+    cluster.create_index(index, number_of_replicas=0)
+    esaas.wait("it has started", lambda: status_of(cluster, index) == "green")
+    for node in cluster.ask("/_nodes/stats/fs")["nodes"].values():
+        shutil.rmtree(pathlib.Path(node["fs"]["data"][0]["path"], "indices", index, "0", "_state"), ignore_errors=True)
+    kill_nodes(cluster)
+
+
+def kill_nodes(cluster):
+    pids = set(cluster.esaas.processes(f"cluster.name={cluster.name}"))
+    for pid in pids:
+        os.kill(pid, signal.SIGKILL)
+    cluster.esaas.wait("they are gone", lambda: not pids & set(cluster.esaas.processes()))
+
+
+def is_green(cluster, index):
+    try:
+        return status_of(cluster, index) == "green"
+    except (OSError, KeyError):
+        return False
+
+
+def survives_a_restart(esaas):
+    cluster = Side(esaas, "b").create_of(esaas.version, 1)
+    interrupt_first_start(cluster, "new")
+    esaas.wait("it is started empty", lambda: is_green(cluster, "new"), timeout=240)
+    cluster.write("new", range(3))
+    esaas.wait("nothing is being asked", lambda: "waiting for the answer" not in cluster.show("why", "cluster"))
+    kill_nodes(cluster)
+    esaas.wait("it opens again", lambda: is_green(cluster, "new"))
+    assert cluster.count("new") == 3
+    cluster.report("a shard that was started empty over the files of its first start keeps its writes")
+    cluster.delete()
+
+
 def main():
     with installed(sys.argv[1], "127.0.67.191", "2.3.3") as esaas:
         esaas.start()
         esaas.run("tenant", "create", "shop")
+        survives_a_restart(esaas)
         cluster = Side(esaas, "a").create_of(esaas.version, 2)
         cluster.fill("orders", 20)
         obstacles = obstruct(cluster, "new") + obstruct(cluster, "old")

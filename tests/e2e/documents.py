@@ -84,6 +84,8 @@ def start_shards_without_files(address):
     commands = [{"allocate": {"index": index, "shard": int(number), "node": node, "allow_primary": True}}
                 for index, each in stores.items() for number, shard in each["shards"].items() if not shard["stores"]]
     ask(address, "/_cluster/reroute", {"commands": commands}, "POST", timeout=30)
+    for index in {command["allocate"]["index"] for command in commands}:
+        ask(address, f"/{index}/_flush?force=true", None, "POST", timeout=90)
 
 
 class Client(threading.Thread):

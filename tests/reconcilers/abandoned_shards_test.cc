@@ -85,6 +85,26 @@ TEST(AbandonedShards, ARequestWithoutAnAnswerIsNotSentAgainOnceTheShardHasFiles)
   EXPECT_THAT(scene.tries_in(5), IsEmpty());
 }
 
+TEST(AbandonedShards, AreCommittedEvenIfTheOutageEndsBeforeTheAnswer) {
+  Abandoned scene;
+  const auto plan = [&] {
+    const reconcile::Input given = scene.input();
+    reconcile::Draft draft(given);
+    reconcile::reconcile_abandoned_shards(reconcile::View(given), draft);
+    return draft.take();
+  };
+  scene.observation.observed_at = scene.now;
+  reconcile::Plan made = plan();
+  ASSERT_EQ(made.actions.size(), 2U);
+  event::Event& flush = made.actions.back().events.front();
+  EXPECT_THAT(flush.elasticsearch_request_intended().path(), testing::StartsWith("/new/_flush?force=true"));
+  flush.set_seq(1000);
+  flush.set_time_at_us(to_us(scene.now));
+  state::apply(scene.cluster, flush.elasticsearch_request_intended(), flush);
+  scene.turn(model::HEALTH_STATUS_GREEN);
+  EXPECT_EQ(plan().repeats.size(), 1U);
+}
+
 TEST(AbandonedShards, AnOutageLastsThroughSilence) {
   Abandoned scene;
   scene.now += minutes{10};
