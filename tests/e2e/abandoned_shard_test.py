@@ -3,7 +3,6 @@
 import os
 import pathlib
 import shutil
-import signal
 import sys
 import time
 
@@ -42,31 +41,17 @@ def interrupt_first_start(cluster, index):
     esaas.wait("it has started", lambda: status_of(cluster, index) == "green")
     for node in cluster.ask("/_nodes/stats/fs")["nodes"].values():
         shutil.rmtree(pathlib.Path(node["fs"]["data"][0]["path"], "indices", index, "0", "_state"), ignore_errors=True)
-    kill_nodes(cluster)
-
-
-def kill_nodes(cluster):
-    pids = set(cluster.esaas.processes(f"cluster.name={cluster.name}"))
-    for pid in pids:
-        os.kill(pid, signal.SIGKILL)
-    cluster.esaas.wait("they are gone", lambda: not pids & set(cluster.esaas.processes()))
-
-
-def is_green(cluster, index):
-    try:
-        return status_of(cluster, index) == "green"
-    except (OSError, KeyError):
-        return False
+    cluster.kill_nodes()
 
 
 def survives_a_restart(esaas):
     cluster = Side(esaas, "b").create_of(esaas.version, 1)
     interrupt_first_start(cluster, "new")
-    esaas.wait("it is started empty", lambda: is_green(cluster, "new"), timeout=240)
+    esaas.wait("it is started empty", lambda: cluster.is_green("new"), timeout=240)
     cluster.write("new", range(3))
     esaas.wait("nothing is being asked", lambda: "waiting for the answer" not in cluster.show("why", "cluster"))
-    kill_nodes(cluster)
-    esaas.wait("it opens again", lambda: is_green(cluster, "new"))
+    cluster.kill_nodes()
+    esaas.wait("it opens again", lambda: cluster.is_green("new"))
     assert cluster.count("new") == 3
     cluster.report("a shard that was started empty over the files of its first start keeps its writes")
     cluster.delete()

@@ -1,8 +1,6 @@
 """damaged_translog_test.py ESAAS: on Elasticsearch 2, a guarded shard whose newest copy does not open waits quietly and names its exits."""
 
-import os
 import pathlib
-import signal
 import sys
 import time
 
@@ -17,16 +15,6 @@ def guards(cluster):
     return {index: settings[index]["settings"].get(GUARD) for index in INDICES}
 
 
-def is_green(cluster, index):
-    return cluster.ask("/_cluster/health?level=indices")["indices"][index]["status"] == "green"
-
-
-def kill(esaas, node):
-    for pid in esaas.processes(f"node.name={node}"):
-        os.kill(pid, signal.SIGKILL)
-    esaas.wait(f"{node} is gone", lambda: not esaas.processes(f"node.name={node}"))
-
-
 def main():
     with installed(sys.argv[1], "127.0.68.41", "2.3.3") as esaas:
         esaas.start()
@@ -35,18 +23,18 @@ def main():
         on_two = {"index.routing.allocation.exclude._name": "data-2"}
         for index in INDICES:
             cluster.fill(index, 20, number_of_replicas=1, **on_two)
-        esaas.wait("the replicas have started", lambda: all(is_green(cluster, index) for index in INDICES))
+        esaas.wait("the replicas have started", lambda: all(cluster.is_green(index) for index in INDICES))
         nodes = cluster.ask("/_nodes/stats/fs")["nodes"].values()
         folder = next(pathlib.Path(node["fs"]["data"][0]["path"], "indices") for node in nodes if node["name"] == "data-0")
 
         # The controller is down so that data-1 stays away, and data-0 alone gets the last writes.
         esaas.kill()
         cluster.ask("/_all/_settings", {GUARD: "+9999"}, "PUT")
-        kill(esaas, "data-1")
-        esaas.wait("data-1 has left", lambda: cluster.count(INDICES[0]) and not is_green(cluster, INDICES[0]))
+        cluster.kill_nodes("node.name=data-1")
+        esaas.wait("data-1 has left", lambda: cluster.count(INDICES[0]) and not cluster.is_green(INDICES[0]))
         for index in INDICES:
             cluster.write(index, range(20, 25))
-        kill(esaas, "data-0")
+        cluster.kill_nodes("node.name=data-0")
         checkpoints = {index: folder / index / "0/translog/translog.ckp" for index in INDICES}
         intact = checkpoints["repaired"].read_bytes()
         for checkpoint in checkpoints.values():
@@ -63,10 +51,10 @@ def main():
         cluster.report("the guard stays as it is, and no stale copy is promoted")
 
         checkpoints["repaired"].write_bytes(intact)
-        esaas.wait("the repaired copy starts", lambda: is_green(cluster, "repaired"))
+        esaas.wait("the repaired copy starts", lambda: cluster.is_green("repaired"))
         assert cluster.count("repaired") == 25
         cluster.ask("/given-up/_settings", {GUARD: "1"}, "PUT")
-        esaas.wait("the other copy starts", lambda: is_green(cluster, "given-up"))
+        esaas.wait("the other copy starts", lambda: cluster.is_green("given-up"))
         assert cluster.count("given-up") == 20
         esaas.wait("nothing is held", lambda: not cluster.holds())
         cluster.report("a repair keeps every write, and the manual's exit promotes the older copy")

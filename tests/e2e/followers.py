@@ -1,7 +1,9 @@
 """What the stories of copies and standbys share: clusters of one node, their documents, and where a difference must show."""
 
 import contextlib
+import os
 import re
+import signal
 import urllib.error
 
 from copies_test import Copied
@@ -80,6 +82,20 @@ class Side(Copied):
 
     def wait_count(self, index, count):
         self.esaas.wait(f"{self.name} has {count} documents in {index}", lambda: self.count(index) == count)
+
+    def is_green(self, index):
+        try:
+            return self.ask("/_cluster/health?level=indices")["indices"][index]["status"] == "green"
+        except (OSError, KeyError):
+            return False
+
+    def kill_nodes(self, *words):
+        """Those whose command line has the words. Returns when they are gone."""
+        pids = set(self.esaas.processes(f"cluster.name={self.name}\0", *words))
+        assert pids
+        for pid in pids:
+            os.kill(pid, signal.SIGKILL)
+        self.esaas.wait("the nodes are gone", lambda: not pids & set(self.esaas.processes()))
 
     def holds(self):
         return {hold["rule"]: hold for hold in self.esaas.cluster(self.name)["holds"]}
