@@ -10,6 +10,7 @@
 #include "core/state/node_files.h"
 #include "core/state/outside.h"
 #include "reconcilers/before7/abandoned_shards.h"
+#include "reconcilers/before7/first_commit.h"
 #include "reconcilers/before7/forced_moves.h"
 #include "reconcilers/before7/minimum_master_nodes.h"
 #include "reconcilers/before7/recovery_guard.h"
@@ -138,6 +139,7 @@ void reconcile_running(const View& view, Draft& draft) {
   reconcile_rerouting(view, draft);
   reconcile_forced_moves(view, draft);
   reconcile_abandoned_shards(view, draft);
+  reconcile_first_commit(view, draft);
   reconcile_recovery_guard(view, draft);
   reconcile_servers(view, draft);
   reconcile_addresses(view, draft);

@@ -125,13 +125,14 @@ inline constexpr char kAnswerIsTooLarge[] = "answer_is_too_large";
 /// Elasticsearch 2 needs a majority of a shard's copies if there are three or more: with too few nodes, lower the
 /// replicas. It also abandons a new shard if its node stops, or its disk is full, at the shard's first start. The
 /// controller allocates such a shard empty once all data nodes have joined and none has its files, unless the index is
-/// a day old or two minutes older than the outage, a volume was given up since, the cluster was undeleted, or a data
-/// node has no volume. In those cases restore the volume or the index. If the shard never held a document, start it
-/// empty: `GET /_shard_stores?status=red` lists it without `stores`, and `POST /_cluster/reroute` takes `{"commands":
-/// [{"allocate": {"index": "INDEX", "shard": 0, "node": "data-0", "allow_primary": true}}]}`. Send
-/// `POST /INDEX/_flush?force=true` at once, or the shard may not open again. The allocation erases any copy of the
-/// shard that comes back later, and a shard whose node is only away has no `stores` either. So first check that every
-/// data node has joined with its disk mounted, and that no [kept volume](second-chance.md) may hold the shard.
+/// a day old, two minutes older than the outage or blocked for writes, a volume was given up since, the cluster was
+/// undeleted, or a data node has no volume. In those cases restore the volume or the index. If the shard never held a
+/// document, start it empty: `GET /_shard_stores?status=red` lists it without `stores`, and `POST /_cluster/reroute`
+/// takes `{"commands": [{"allocate": {"index": "INDEX", "shard": 0, "node": "data-0", "allow_primary": true}}]}`. Set
+/// `index.blocks.write` before that, and clear it once `POST /INDEX/_flush/synced` succeeds: until then, a restart can
+/// lose the shard's writes. The allocation erases any copy of the shard that comes back later, and a shard whose node
+/// is only away has no `stores` either. So first check that every data node has joined with its disk mounted, and that
+/// no [kept volume](second-chance.md) may hold the shard.
 /// From 5 on, if every current copy was given up, the engine's `allocate_stale_primary` starts one that is left.
 inline constexpr char kClusterIsNotRed[] = "cluster_is_not_red";
 /// Can be overridden. The cluster has just become red, and the node that left may have the missing shard.
@@ -201,6 +202,12 @@ inline constexpr char kNewestCopyIsMissing[] = "newest_copy_is_missing";
 /// may lack acknowledged writes, set `index.recovery.initial_shards` to `1` through the engine's API, and to `quorum`
 /// once the index is green.
 inline constexpr char kNewestCopyFails[] = "newest_copy_fails";
+/// A shard of Elasticsearch 2 that is started empty (`cluster_is_red`) may not open again until it has been flushed. So
+/// its index refuses writes until all its primaries have started and a flush has succeeded: `index.blocks.write` is
+/// `until_committed`. If the node stops before that flush, the shard is still empty, and its node logs "belongs to a
+/// different translog". Delete the index, or start that shard empty again, with a `cancel` command before `allocate`.
+/// That can collide with the engine's own retries: repeat it only if the shard still has not started after a minute.
+inline constexpr char kWaitsForFirstCommit[] = "waits_for_first_commit";
 
 // ---- Nodes that leave ----
 

@@ -148,6 +148,8 @@ void apply(Cluster& cluster, const event::ElasticsearchRequestIntended& payload,
   });
   forget_old_refusals(cluster, payload, event);
   if (payload.purpose() == kMoveShards) forget_own_requests(cluster, kMoveShards);
+  if (payload.purpose() == kBlockUntilCommitted || payload.purpose() == kUnblockCommitted)
+    forget_own_requests(cluster, kConfirmCommit);
   ElasticsearchRequest& request = *cluster.add_requests();
   request.set_seq(event.seq());
   request.set_operation(event.operation_id());
@@ -167,6 +169,7 @@ void apply(Cluster& cluster, const event::ElasticsearchRequestAnswered& payload,
   if (payload.accepted()) note_companion_grant(cluster, *found);
   if (payload.accepted()) note_lifted_blocks(cluster, *found);
   const bool stays = found->purpose() == kFlush || found->purpose() == kReroute || found->purpose() == kMoveShards ||
+                     found->purpose() == kConfirmCommit ||
                      (found->purpose() == kStartAbandoned && cluster.has_outage());
   if (found->operation().empty() && payload.accepted() && !stays) {
     requests.erase(found);

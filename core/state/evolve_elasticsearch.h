@@ -17,6 +17,10 @@ inline constexpr std::string_view kReroute = "policy_retry_failed_shards";
 inline constexpr std::string_view kMoveShards = "policy_move_shards";
 /// The purpose of a request to start shards empty whose first start failed.
 inline constexpr std::string_view kStartAbandoned = "policy_start_abandoned_shards";
+/// The purposes of the requests that keep writes from such shards until they have a commit.
+inline constexpr std::string_view kBlockUntilCommitted = "policy_block_writes_until_commit";
+inline constexpr std::string_view kConfirmCommit = "policy_confirm_commit";
+inline constexpr std::string_view kUnblockCommitted = "policy_unblock_writes_after_commit";
 
 void apply(Cluster& cluster, const event::ExclusionsIntended& payload, const event::Event& event);
 void apply(Cluster& cluster, const event::ExclusionsApplied& payload, const event::Event& event);
@@ -38,8 +42,9 @@ void apply(Cluster& cluster, const event::ServersIntended& payload, const event:
 /// The newest request for one thing takes the place of the one that was answered before it.
 void apply(Cluster& cluster, const event::ElasticsearchRequestIntended& payload, const event::Event& event);
 /// An operation's answered requests stay until it is over, a flush until the restart that it is for goes on, a
-/// reroute and the newest move until nothing is held, and a start of abandoned shards until the outage ends. Any other
-/// of the controller's own stays only when it was refused, so that the reason can be told.
+/// reroute and the newest move until nothing is held, a start of abandoned shards until the outage ends, and a
+/// confirmed commit until its block changes. Any other of the controller's own stays only when it was refused, so that
+/// the reason can be told.
 void apply(Cluster& cluster, const event::ElasticsearchRequestAnswered& payload, const event::Event& event);
 /// The operation is over: its requests are of no use.
 void forget_requests(Cluster& cluster, const std::string& operation);

@@ -12,6 +12,7 @@
 #include "core/events/event.pb.h"
 #include "core/state/evolve_elasticsearch.h"
 #include "core/state/node_facts.h"
+#include "reconcilers/before7/first_commit.h"
 #include "reconcilers/engines/rest/requests.h"
 #include "reconcilers/plan/facts/warrants.h"
 #include "reconcilers/plan/requests/requests.h"
@@ -53,6 +54,8 @@ std::vector<ShardName> abandoned_shards(const View& view, std::size_t count_max)
     if (!copy.primary || copy.state != ShardState::kUnassigned || shards.size() == count_max) continue;
     const auto index = std::ranges::lower_bound(seen.indices, copy.index, {}, &IndexInfo::name);
     if (index == seen.indices.end() || index->name != copy.index) continue;
+    // The block of first_commit.h would replace the owner's, and then be lifted.
+    if (index->blocks_writes && !index->awaits_commit) continue;
     const Time created = from_us(index->created_at_us);
     if (created <= oldest || created > view.now() + kNoticedWithin) continue;
     ShardName name{copy.index, copy.shard};
@@ -61,11 +64,8 @@ std::vector<ShardName> abandoned_shards(const View& view, std::size_t count_max)
   return shards;
 }
 
-/// The failed start may have left a Lucene commit. 2.x keeps that, and it names a translog that the new start replaces:
-/// without a new commit, the shard would never open again. A flush waits up to a minute for the primary.
-void commit_once_started(Draft& draft, const std::vector<ShardName>& shards) {
-  std::set<std::string> indices;
-  for (const ShardName& shard : shards) indices.insert(shard.index);
+/// This flush waits up to a minute for the primary, so the shard usually has its commit at once.
+void commit_once_started(Draft& draft, const std::set<std::string>& indices) {
   for (const std::string& part : joined_in_parts({indices.begin(), indices.end()})) {
     const std::string path =
         "/" + path_escaped(part) + "/_flush?force=true&wait_if_ongoing=true&ignore_unavailable=true";
@@ -93,6 +93,9 @@ void reconcile_abandoned_shards(const View& view, Draft& draft) {
   }
   if (view.now() < due) return draft.check_at(due);
   if (view.fresh()->observed_at < due) return draft.check_soon();
+  std::set<std::string> indices;
+  for (const ShardName& shard : shards) indices.insert(shard.index);
+  if (!block_until_committed(view, draft, indices)) return;
   draft.act(action::kAskElasticsearch,
             intent_of({.purpose = std::string(state::kStartAbandoned),
                        .subject = subject,
@@ -102,7 +105,7 @@ void reconcile_abandoned_shards(const View& view, Draft& draft) {
                        .warrant = seen_since(
                            view, to_us(due),
                            "These shards never started: their indices are new, and no node has files of them.")}));
-  commit_once_started(draft, shards);
+  commit_once_started(draft, indices);
 }
 
 }  // namespace esaas::reconcile

@@ -7,7 +7,8 @@
 //   - the index was created as the outage began, or since, and at most a day ago. An older one may be on a disk that is
 //     not mounted, or be one whose restore was interrupted;
 //   - no data node has given up a volume since the index was created;
-//   - no restore is under way.
+//   - no restore is under way;
+//   - the index has the write block of first_commit.h.
 //
 // That request is never repeated: each try is decided on a new answer. A forced flush follows it. Pure.
 

@@ -86,11 +86,8 @@ Result<bool> flush(SideOperation& operation, std::vector<std::string> names, Tim
   RequestSeries series = operation.series(kFlushForClose);
   bool is_done = true;
   for (const std::string& subject : subjects_for(requests_of(operation, kFlushForClose), std::move(names))) {
-    const WantedRequest wanted{.operation = operation.record().id(),
-                               .purpose = kFlushForClose,
-                               .subject = subject,
-                               .method = "POST",
-                               .path = "/" + path_escaped(subject) + "/_flush/synced?filter_path=**.reason"};
+    WantedRequest wanted = synced_flush_request(kFlushForClose, subject);
+    wanted.operation = operation.record().id();
     const RequestAnswered answer = series.ask(wanted);
     if (answer.progress == RequestProgress::kWaits) is_done = false;
     if (answer.progress != RequestProgress::kRefused) continue;

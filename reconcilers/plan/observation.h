@@ -42,6 +42,7 @@ struct IndexInfo {
   bool is_newest_in_stream = false;       ///< and so takes its writes
   bool has_engines_lifecycle = false;     ///< by its settings or its data stream's; ISM may manage others too
   bool is_read_only = false;              ///< index.blocks.read_only, or the block of a full disk
+  bool awaits_commit = false;             ///< `blocks_writes` is the block of before7/first_commit.h
 };
 
 /// One member, as it tells of itself. Only when it was asked for (Questions).

@@ -168,6 +168,7 @@ std::set<std::string> all_rules() {
                            rule::kRequestsEndFirst,
                            rule::kWaitsForAllNodes,
                            rule::kWaitsForAnotherAgent,
+                           rule::kWaitsForFirstCommit,
                            rule::kWaitsForHealth,
                            rule::kWaitsForJoin,
                            rule::kWaitsForMaster,

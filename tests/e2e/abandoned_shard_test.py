@@ -1,12 +1,14 @@
 """abandoned_shard_test.py ESAAS: on Elasticsearch 2, an index whose first start failed takes documents once the cause is gone."""
 
+import datetime
+import json
 import os
 import pathlib
 import shutil
 import sys
 import time
 
-from documents import start_shards_without_files
+from documents import ask, start_shards_without_files
 from followers import Side, installed, says
 
 HOUR_MS = 3_600_000
@@ -34,26 +36,76 @@ def has_failed(cluster, index):
     return shard["state"] == "UNASSIGNED" and shard["unassigned_info"]["reason"] == "ALLOCATION_FAILED"
 
 
-def interrupt_first_start(cluster, index):
+def interrupt_first_start(cluster, index, **settings):
     """As a kill does between the shard's first commit and its state file."""
     esaas = cluster.esaas
-    cluster.create_index(index, number_of_replicas=0)
+    cluster.create_index(index, number_of_replicas=0, **settings)
     esaas.wait("it has started", lambda: status_of(cluster, index) == "green")
     for node in cluster.ask("/_nodes/stats/fs")["nodes"].values():
         shutil.rmtree(pathlib.Path(node["fs"]["data"][0]["path"], "indices", index, "0", "_state"), ignore_errors=True)
     cluster.kill_nodes()
 
 
+def requests_sent(cluster):
+    now = datetime.datetime.now(datetime.UTC).isoformat()
+    events = map(json.loads, cluster.esaas.run("--at", now, "events", "--cluster", cluster.name, "--json").stdout.splitlines())
+    return [event["elasticsearch_request_intended"]["purpose"] for event in events if "elasticsearch_request_intended" in event]
+
+
+def assert_blocked_until_committed(cluster):
+    steps = ["policy_block_writes_until_commit", "policy_start_abandoned_shards", "policy_confirm_commit",
+             "policy_unblock_writes_after_commit"]
+    sent = [purpose for purpose in dict.fromkeys(requests_sent(cluster)) if purpose in steps]
+    assert sent == steps, sent
+
+
+def takes_a_write(cluster, index):
+    try:
+        ask(cluster.known[0], f"/{index}/{cluster.kind}/0?timeout=1s", {"number": 0}, "PUT")
+    except OSError:
+        return False
+    return True
+
+
+def keeps_its_first_write(cluster, index):
+    cluster.esaas.wait("it takes a write", lambda: takes_a_write(cluster, index), timeout=240)
+    cluster.kill_nodes()
+    cluster.esaas.wait("it opens again", lambda: cluster.is_green(index))
+    assert cluster.count(index) == 1
+
+
+def start_empty(cluster, index, *first):
+    shard = {"index": index, "shard": 0, "node": "data-0", "allow_primary": True}
+    try:
+        cluster.ask("/_cluster/reroute", {"commands": [{verb: shard} for verb in (*first, "allocate")]}, "POST")
+        ask(cluster.known[0], f"/_cluster/health/{index}?wait_for_status=green&timeout=20s", timeout=30)
+    except OSError:
+        return False
+    return True
+
+
 def survives_a_restart(esaas):
     cluster = Side(esaas, "b").create_of(esaas.version, 1)
     interrupt_first_start(cluster, "new")
-    esaas.wait("it is started empty", lambda: cluster.is_green("new"), timeout=240)
-    cluster.write("new", range(3))
-    esaas.wait("nothing is being asked", lambda: "waiting for the answer" not in cluster.show("why", "cluster"))
-    cluster.kill_nodes()
-    esaas.wait("it opens again", lambda: cluster.is_green("new"))
-    assert cluster.count("new") == 3
+    keeps_its_first_write(cluster, "new")
+    assert_blocked_until_committed(cluster)
     cluster.report("a shard that was started empty over the files of its first start keeps its writes")
+
+    # The test takes the controller's steps, so that the node can die before the flush.
+    interrupt_first_start(cluster, "cut", creation_date=int(time.time() * 1000) - HOUR_MS)
+    esaas.wait("it is red", lambda: cluster.is_green("new") and status_of(cluster, "cut") == "red")
+    esaas.kill()
+    cluster.ask("/cut/_settings", {"index.blocks.write": "until_committed"}, "PUT")
+    assert start_empty(cluster, "cut")
+    assert not takes_a_write(cluster, "cut")
+    cluster.kill_nodes()
+    esaas.start()
+    esaas.wait("it does not open", lambda: cluster.is_green("new") and "waits_for_first_commit" in cluster.holds())
+    says(cluster.show("why", "cluster"), "Writes to cut are refused", "see waits_for_first_commit in the manual")
+    esaas.wait("the log has the cause", lambda: "belongs to a different translog" in esaas.run("cluster", "logs", "b", "data-0").stdout)
+    esaas.wait("it is started empty again", lambda: cluster.is_green("cut") or start_empty(cluster, "cut", "cancel"), timeout=240)
+    keeps_its_first_write(cluster, "cut")
+    cluster.report("a shard that is stopped before its flush has taken no write, and the manual's step starts it")
     cluster.delete()
 
 
@@ -71,11 +123,11 @@ def main():
         for obstacle in obstacles:
             obstacle.unlink(missing_ok=True)
 
-        esaas.wait("the new index starts", lambda: status_of(cluster, "new") == "green", timeout=240)
+        esaas.wait("the new index starts", lambda: status_of(cluster, "new") == "green" and takes_a_write(cluster, "new"), timeout=240)
         cluster.write("new", range(3))
         assert (cluster.count("new"), cluster.count("orders")) == (3, 20)
         assert status_of(cluster, "old") == "red", "an older index may be on a disk that is not mounted"
-        says(cluster.show("why", "cluster"), "policy_start_abandoned_shards")
+        assert_blocked_until_committed(cluster)
         cluster.report("the new index has started, and the old one waits for a person")
 
         esaas.run("cluster", "delete", "a", "--keep", "1h", "--confirm", "a", "--wait")

@@ -83,9 +83,18 @@ def start_shards_without_files(address):
     stores = ask(address, "/_shard_stores?status=red")["indices"]
     commands = [{"allocate": {"index": index, "shard": int(number), "node": node, "allow_primary": True}}
                 for index, each in stores.items() for number, shard in each["shards"].items() if not shard["stores"]]
-    ask(address, "/_cluster/reroute", {"commands": commands}, "POST", timeout=30)
-    for index in {command["allocate"]["index"] for command in commands}:
-        ask(address, f"/{index}/_flush?force=true", None, "POST", timeout=90)
+    indices = {command["allocate"]["index"] for command in commands}
+    writable = indices - ask(address, "/_cluster/state/blocks")["blocks"].get("indices", {}).keys()
+    try:
+        for index in writable:
+            ask(address, f"/{index}/_settings", {"index.blocks.write": True}, "PUT", timeout=30)
+        ask(address, "/_cluster/reroute", {"commands": commands}, "POST", timeout=30)
+        for index in indices:
+            ask(address, f"/_cluster/health/{index}?wait_for_status=yellow&timeout=80s", timeout=90)
+            ask(address, f"/{index}/_flush/synced", None, "POST", timeout=90)
+    finally:
+        for index in writable:
+            ask(address, f"/{index}/_settings", {"index.blocks.write": False}, "PUT", timeout=30)
 
 
 class Client(threading.Thread):

@@ -19,10 +19,11 @@ using std::chrono::minutes;
 using testing::ElementsAre;
 using testing::IsEmpty;
 
-/// Index "new" was created ten seconds before the cluster turned red, and no node has files of it.
+/// Index "new" was created ten seconds before the cluster turned red, and no node has files of it. It has its block.
 struct Abandoned : Scene {
   Abandoned() : Scene(at_rest(2)) {
-    observation.indices = {{.name = "new", .shards = 1, .auto_expand_replicas = {}}};
+    observation.indices = {
+        {.name = "new", .shards = 1, .auto_expand_replicas = {}, .blocks_writes = true, .awaits_commit = true}};
     created(-std::chrono::seconds{10});
     observation.shards = {{.index = "new", .primary = true, .node = {}, .relocating_to = {}}};
     observation.shards_without_files = {{"new", 0}};
@@ -105,6 +106,13 @@ TEST(AbandonedShards, AreCommittedEvenIfTheOutageEndsBeforeTheAnswer) {
   EXPECT_EQ(plan().repeats.size(), 1U);
 }
 
+TEST(AbandonedShards, AreNotStartedWhileTheirIndexTakesWrites) {
+  Abandoned scene;
+  scene.observation.indices[0].blocks_writes = scene.observation.indices[0].awaits_commit = false;
+  EXPECT_THAT(scene.tries_in(2), ElementsAre(0, 1, 2));
+  EXPECT_EQ(scene.body, R"({"index.blocks.write":"until_committed"})");
+}
+
 TEST(AbandonedShards, AnOutageLastsThroughSilence) {
   Abandoned scene;
   scene.now += minutes{10};
@@ -148,6 +156,7 @@ TEST(AbandonedShards, NothingIsStartedThatMayHaveHadDocuments) {
       {"older than the outage", [](Abandoned& scene) { scene.created(-minutes{3}); }},
       {"dated in the future", [](Abandoned& scene) { scene.created(minutes{30}); }},
       {"without a date", [](Abandoned& scene) { scene.observation.indices[0].created_at_us = 0; }},
+      {"blocked by its owner", [](Abandoned& scene) { scene.observation.indices[0].awaits_commit = false; }},
       {"a day old", [](Abandoned& scene) { scene.now += std::chrono::hours{24}; }},
       {"a node is away", [](Abandoned& scene) { std::erase(scene.observation.nodes, "data-1"); }},
       {"a node has no volume",

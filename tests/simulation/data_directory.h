@@ -37,6 +37,7 @@ struct IndexMetadata {
   std::uint32_t shards = 1;
   std::uint32_t replicas = 1;
   std::string initial_shards = {};  ///< index.recovery.initial_shards; empty: the default
+  bool awaits_commit = false;       ///< index.blocks.write is es::kUntilCommitted
   bool closed = false;
   bool closed_is_routed = false;      ///< closed by 7.2 or later: its copies are where they were, and move like others
   std::uint32_t created_version = 0;  ///< Elasticsearch's own id: 2030399 is 2.3.3

@@ -209,6 +209,16 @@ bool ElectedCluster::set_initial_shards(const std::set<std::string>& indices, co
   return true;
 }
 
+bool ElectedCluster::set_awaits_commit(const std::set<std::string>& indices, bool awaits) {
+  if (!can_publish() || !recovered_) return false;
+  update_metadata([&](Metadata& metadata) {
+    for (auto& [name, index] : metadata.indices) {
+      if (indices.contains(name)) index.awaits_commit = awaits;
+    }
+  });
+  return true;
+}
+
 bool ElectedCluster::set_replicas(const std::string& index, std::uint32_t replicas) {
   const auto found = metadata_->indices.find(index);
   if (!can_publish() || !recovered_ || found == metadata_->indices.end() || found->second.closed) return false;
@@ -238,7 +248,7 @@ bool ElectedCluster::write_document(const std::string& index) {
   const auto found = metadata_->indices.find(index);
   if (master_.empty() || !recovered_ || found == metadata_->indices.end() || found->second.closed) return false;
   const bool waits_for_master = oldest_version().major >= 5;
-  if (is_read_only() || (waits_for_master && !can_publish())) return false;
+  if (is_read_only() || found->second.awaits_commit || (waits_for_master && !can_publish())) return false;
   const ShardKey key{index, next_shard_[index]++ % found->second.shards};
   const std::vector<RoutedCopy>& copies = routing_.at(key);
   const RoutedCopy* primary = active_primary(copies);

@@ -105,6 +105,8 @@ class ElectedCluster : public std::enable_shared_from_this<ElectedCluster> {
   bool set_replicas(const std::string& index, std::uint32_t replicas);
   /// Of all of them or, when one is not there, of none.
   bool set_initial_shards(const std::set<std::string>& indices, const std::string& value);
+  /// Skips the indices that are not there.
+  bool set_awaits_commit(const std::set<std::string>& indices, bool awaits);
   /// A primary that is unassigned begins without documents.
   bool start_empty(const ShardKey& key);
   /// An explicit move, by the names of the nodes. The rules of rebalancing and the throttle do not apply to it.

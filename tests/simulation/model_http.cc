@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <ranges>
 
+#include "reconcilers/engines/rest/write_block.h"
 #include "tests/simulation/cluster_json.h"
 #include "tests/simulation/model_elasticsearch.h"
 
@@ -61,6 +62,30 @@ std::set<std::string> names_in(std::string_view list) {
     if (!part.empty()) names.emplace(part.begin(), part.end());
   }
   return names;
+}
+
+/// The requests of reconcilers/before7/first_commit.h. Other write blocks are left to the routes of a feature.
+std::optional<HttpAnswer> about_first_commit(ElectedCluster& cluster, const HttpRequest& request) {
+  const std::string_view path = path_of(request.target).substr(1);
+  const std::set<std::string> indices = names_in(path.substr(0, path.find('/')));
+  const bool blocks = request.body.contains(es::kUntilCommitted);
+  const auto is_blocked = [&](const auto& index) {
+    return index.second.awaits_commit && indices.contains(index.first);
+  };
+  if (!blocks && std::ranges::none_of(cluster.metadata().indices, is_blocked)) return std::nullopt;
+  if (path.ends_with("/_flush/synced")) {
+    const auto is_out_of_reach = [&](const auto& shard) {
+      const RoutedCopy* primary = active_primary(shard.second);
+      return indices.contains(shard.first.index) && (primary == nullptr || !cluster.responsive(primary->node));
+    };
+    if (std::ranges::none_of(cluster.routing(), is_out_of_reach)) return HttpAnswer{200, "{}"};
+    return HttpAnswer{409, R"({"index":{"failures":[{"reason":"no active shards"}]}})"};
+  }
+  if (!request.body.contains("index.blocks.write")) return std::nullopt;
+  if (cluster.is_read_only())
+    return error(403, "cluster_block_exception", "blocked by: [FORBIDDEN/6/cluster read-only (api)];");
+  if (!cluster.set_awaits_commit(indices, blocks)) return error(503, "master_not_discovered_exception");
+  return request.body.contains("true") ? std::nullopt : std::optional(acknowledged(true));
 }
 
 constexpr std::string_view kSnapshotPath = "/_snapshot/";
@@ -122,6 +147,7 @@ std::optional<HttpAnswer> ModelElasticsearch::request(const std::string& host, s
   }
   ElectedCluster* cluster = cluster_of(process->launch.cluster, process->node_id);
   if (cluster == nullptr || cluster->master().empty()) return error(503, "master_not_discovered_exception");
+  if (auto answer = about_first_commit(*cluster, request)) return answer;
   for (const Routes& routes : routes_) {
     if (auto answer = routes(*cluster, request)) return answer;
   }
@@ -370,7 +396,9 @@ std::optional<reconcile::Observation> ModelElasticsearch::observe(const std::str
                                    .auto_expand_replicas = {},
                                    .created_version = settings.created_version,
                                    .initial_shards = settings.initial_shards,
-                                   .created_at_us = to_us(settings.created_at)});
+                                   .created_at_us = to_us(settings.created_at),
+                                   .blocks_writes = settings.awaits_commit,
+                                   .awaits_commit = settings.awaits_commit});
   }
   if (process->launch.version.major >= 7) {
     auto& voting = observation.voting_configuration.emplace();

@@ -10,6 +10,7 @@
 #include "core/model/index_origin.h"
 #include "core/model/repository_settings.h"
 #include "reconcilers/engines/rest/json_reading.h"
+#include "reconcilers/engines/rest/write_block.h"
 #include "reconcilers/plan/voter_id.h"
 
 namespace esaas::es {
@@ -188,12 +189,14 @@ Result<IndexInfo> parse_index(std::string_view name, const json::object& object)
     index.translog_durability = string_at(*translog, {"durability"});
   }
   if (const json::object* blocks = json_at(*settings, {"blocks"}).if_object()) {
-    index.blocks_writes = string_at(*blocks, {"write"}) == "true";
     // Before 6.0 every other word means true.
-    const auto read_only = string_at(*blocks, {"read_only"});
-    index.is_read_only =
-        !read_only.empty() && read_only != "false" && read_only != "0" && read_only != "off" && read_only != "no";
-    index.is_read_only |= string_at(*blocks, {"read_only_allow_delete"}) == "true";
+    const auto is_set = [&](std::string_view key) {
+      const auto value = string_at(*blocks, {key});
+      return !value.empty() && value != "false" && value != "0" && value != "off" && value != "no";
+    };
+    index.blocks_writes = is_set("write");
+    index.awaits_commit = string_at(*blocks, {"write"}) == kUntilCommitted;
+    index.is_read_only = is_set("read_only") || is_set("read_only_allow_delete");
   }
   if (const json::object* version = json_at(*settings, {"version"}).if_object()) {
     ESAAS_TRY(index.created_version, count_in(*version, "created"));

@@ -19,6 +19,11 @@ SettingRequest index_block_request(std::string_view indices, bool is_blocked, bo
   return {"PUT", std::string(indices).append(kIndexBlockEndpoint), boost::json::serialize(settings)};
 }
 
+SettingRequest block_until_committed_request(std::string_view indices) {
+  const boost::json::object settings{{"index.blocks.write", kUntilCommitted}};
+  return {"PUT", std::string(indices).append(kIndexBlockEndpoint), boost::json::serialize(settings)};
+}
+
 bool is_index_block(std::string_view path) { return path.contains(kIndexBlockEndpoint); }
 
 SettingRequest waiting_block_request(std::string_view indices) {

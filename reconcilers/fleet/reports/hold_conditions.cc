@@ -43,7 +43,8 @@ void add_obstacles(HoldClasses& classes) {
   add({kWaitsAfterFailure, kWaitsForMaster, kWaitsForJoin, kLeavingNodeMustJoinToBeDrained, kCompanionDoesNotAnswer,
        kWaitsForRestartedNode, kRestartedNodesHaveJoined},
       traits_of(ConditionType::kNodeFails).remedy);
-  add({kNewestCopyFails}, {"Read the logs of the data nodes.", "esaas cluster logs {cluster} NODE"});
+  add({kNewestCopyFails, kWaitsForFirstCommit},
+      {"Read the logs of the data nodes.", "esaas cluster logs {cluster} NODE"});
   add({kWaitsForMesosAnswer, kReleaseIsRefused, kLedgerDiffers},
       {"A platform administrator has to compare the ledger with what the platform holds and allows.",
        "esaas capacity --ledger --cluster {cluster}"});

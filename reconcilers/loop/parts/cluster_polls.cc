@@ -25,6 +25,7 @@
 #include "core/state/launch_inputs.h"
 #include "core/state/outside.h"
 #include "core/state/security.h"
+#include "reconcilers/before7/first_commit.h"
 #include "reconcilers/before7/recovery_guard.h"
 #include "reconcilers/before7/translog_sync.h"
 #include "reconcilers/before7/write_stop.h"
@@ -305,6 +306,7 @@ std::pair<std::vector<event::Event>, bool> ClusterPolls::read(const state::Clust
     if (admitted)
       return {std::move(facts), reconcile::shows_guard(observation) || reconcile::shows_write_stop(observation) ||
                                     reconcile::shows_synced_translogs(observation) ||
+                                    reconcile::shows_block_until_committed(observation) ||
                                     reconcile::shows_remains(cluster, observation)};
     why = admitted.error().detail;
   } catch (const std::exception& thrown) {

@@ -22,6 +22,18 @@ WantedRequest write_block_request(std::string_view purpose, const std::string& i
   return block_request(purpose, indices, es::index_block_request("/" + path_escaped(indices), is_blocked));
 }
 
+WantedRequest block_until_committed_request(const std::string& indices) {
+  return block_request(state::kBlockUntilCommitted, indices,
+                       es::block_until_committed_request("/" + path_escaped(indices)));
+}
+
+WantedRequest synced_flush_request(std::string_view purpose, const std::string& indices) {
+  return {.purpose = std::string(purpose),
+          .subject = indices,
+          .method = "POST",
+          .path = "/" + path_escaped(indices) + "/_flush/synced?filter_path=**.reason"};
+}
+
 WantedRequest read_only_request(std::string_view purpose, std::string_view value) {
   return block_request(purpose, "", es::cluster_block_request(value));
 }

@@ -7,7 +7,11 @@ namespace esaas::reconcile {
 
 /// Sets or lifts the block of some indices, named with commas.
 WantedRequest write_block_request(std::string_view purpose, const std::string& indices, bool is_blocked);
-/// The same for the whole cluster.
+/// Sets the block of before7/first_commit.h.
+WantedRequest block_until_committed_request(const std::string& indices);
+/// A synced flush of some indices. It is refused unless every primary has written a commit.
+WantedRequest synced_flush_request(std::string_view purpose, const std::string& indices);
+/// Sets or lifts the block of the whole cluster.
 WantedRequest read_only_request(std::string_view purpose, std::string_view value);
 
 /// The request that flushes all that is on a node, or for an empty name everything.

@@ -232,6 +232,15 @@ TEST(ObservationParser, ReadsDurabilityAndTheWriteBlock) {
   ASSERT_TRUE(parse_cluster_state(state_with(R"(,"metadata":{"indices":{)" + books + "}}"), "search", seen));
   EXPECT_EQ(seen.indices.at(0).translog_durability, "async");
   EXPECT_TRUE(seen.indices.at(0).blocks_writes);
+  EXPECT_FALSE(seen.indices.at(0).awaits_commit);
+}
+
+TEST(ObservationParser, TellsTheBlockUntilACommitByItsValue) {
+  const std::string books = R"("books":{"state":"close","settings":{"index":{"blocks":{"write":"until_committed"}}}})";
+  Observation seen;
+  ASSERT_TRUE(parse_cluster_state(state_with(R"(,"metadata":{"indices":{)" + books + "}}"), "search", seen));
+  EXPECT_TRUE(seen.indices.at(0).blocks_writes);
+  EXPECT_TRUE(seen.indices.at(0).awaits_commit);
 }
 
 TEST(ObservationParser, KnowsIndicesByTheirAliasesAndDataStreams) {

@@ -102,7 +102,7 @@ void Furnishings::describe_indices(const ElectedCluster& cluster, reconcile::Obs
   for (reconcile::IndexInfo& index : seen.indices) {
     const StoredIndex* stored = contents.find(cluster.name(), index.name);
     if (stored == nullptr) continue;
-    index.blocks_writes = stored->blocks_writes();
+    index.blocks_writes |= stored->blocks_writes();
     index.refresh_interval = text_at(stored->settings, {"refresh_interval"});
     if (!seen.asked.uses_in.empty()) seen.uses[index.name] = {.bytes = index.shards * kCopyBytes, .documents = 1};
   }

@@ -1,0 +1,110 @@
+#include "reconcilers/before7/first_commit.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <chrono>
+#include <string_view>
+#include <vector>
+
+#include "core/model/rule_ids.h"
+#include "core/state/evolve_elasticsearch.h"
+#include "core/state/following.h"
+#include "reconcilers/plan/requests/index_replicas.h"
+#include "reconcilers/plan/requests/request_series.h"
+#include "reconcilers/plan/steps/write_block.h"
+
+namespace esaas::reconcile {
+namespace {
+
+/// After a refusal. Clients cannot write meanwhile, so the usual pause of minutes is too long.
+constexpr Duration kRefusedPauseMin = std::chrono::seconds{2};
+constexpr Duration kRefusedPauseMax = std::chrono::minutes{1};
+
+/// A close or a switch sets and lifts the same setting, and relies on it meanwhile.
+bool do_others_use_blocks(const View& view) {
+  const auto closes = [](const state::Operation* one) { return one->request().has_close_indices(); };
+  const auto switches = [](const state::Cluster* follower) {
+    const model::CopyStage stage = follower->following().stage();
+    return stage == model::COPY_STAGE_LAST_PASS || stage == model::COPY_STAGE_UNBLOCKING;
+  };
+  const state::FleetState* fleet = view.input().fleet;
+  return view.cluster().has_write_blocks() || std::ranges::any_of(view.input().side_operations, closes) ||
+         (fleet != nullptr && std::ranges::any_of(state::followers_of(*fleet, view.cluster()), switches));
+}
+
+/// Intends the request, unless it is under way or was refused just now. Returns the last refusal, if any.
+std::string send(const View& view, Draft& draft, RequestSeries& series, const WantedRequest& wanted) {
+  const state::ElasticsearchRequest* last = series.find(wanted.subject);
+  if (last == nullptr) series.intend(wanted);
+  if (last == nullptr || !last->answered()) return {};
+  const Time refused = from_us(last->answered_at_us());
+  const Duration lasted = refused - from_us(view.cluster().health_since_at_us());
+  const Time due = refused + std::clamp(lasted / 2, kRefusedPauseMin, kRefusedPauseMax);
+  if (view.now() >= due) series.intend(wanted);
+  draft.check_at(due);
+  return last->why();
+}
+
+/// Returns a refusal, if any.
+std::string flush_and_unblock(const View& view, Draft& draft, const std::vector<std::string>& blocked) {
+  std::set<std::string_view> red;
+  for (const ShardCopy& copy : view.fresh()->shards) {
+    const bool is_started = copy.state == ShardState::kStarted || copy.state == ShardState::kRelocating;
+    if (copy.primary && !is_started) red.insert(copy.index);
+  }
+  std::string refusal;
+  std::vector<std::string> committed;
+  RequestSeries flushes(view, draft, {}, state::kConfirmCommit);
+  for (const std::string& index : blocked) {
+    if (red.contains(index)) continue;
+    if (const auto* flush = flushes.find(index); flush != nullptr && flush->accepted()) {
+      committed.push_back(index);
+    } else {
+      refusal = std::max(refusal, send(view, draft, flushes, synced_flush_request(state::kConfirmCommit, index)));
+    }
+  }
+  RequestSeries lifts(view, draft, {}, state::kUnblockCommitted);
+  for (const std::string& part : joined_in_parts(committed))
+    refusal = std::max(refusal, send(view, draft, lifts, write_block_request(state::kUnblockCommitted, part, false)));
+  return refusal;
+}
+
+}  // namespace
+
+bool block_until_committed(const View& view, Draft& draft, const std::set<std::string>& indices) {
+  if (do_others_use_blocks(view)) return false;
+  std::vector<std::string> writable;
+  for (const IndexInfo& index : view.fresh()->indices) {
+    if (indices.contains(index.name) && !index.awaits_commit) writable.push_back(index.name);
+  }
+  RequestSeries blocks(view, draft, {}, state::kBlockUntilCommitted);
+  for (const std::string& part : joined_in_parts(writable))
+    send(view, draft, blocks, block_until_committed_request(part));
+  return writable.empty();
+}
+
+void reconcile_first_commit(const View& view, Draft& draft) {
+  const bool waits =
+      repeat_unanswered(view, draft, {state::kBlockUntilCommitted, state::kConfirmCommit, state::kUnblockCommitted});
+  if (view.fresh() == nullptr) return;
+  std::vector<std::string> blocked;
+  for (const IndexInfo& index : view.fresh()->indices) {
+    if (index.awaits_commit && index.open) blocked.push_back(index.name);
+  }
+  if (blocked.empty()) return;
+  const bool may_act = !waits && sees_all_answers(view) && !do_others_use_blocks(view);
+  const std::string refusal = may_act ? flush_and_unblock(view, draft, blocked) : std::string();
+  std::string why = fmt::format(
+      "Writes to {} are refused until the shards that are started empty have been flushed. If the index stays red, see "
+      "waits_for_first_commit in the manual.",
+      listed(blocked));
+  if (!refusal.empty()) why += " Elasticsearch says: " + refusal;
+  draft.hold(rule::kWaitsForFirstCommit, "", {std::move(why), {figure("indices", blocked.size())}});
+}
+
+bool shows_block_until_committed(const Observation& observation) {
+  return std::ranges::any_of(observation.indices, &IndexInfo::awaits_commit);
+}
+
+}  // namespace esaas::reconcile
