@@ -207,6 +207,8 @@ inline constexpr char kNewestCopyFails[] = "newest_copy_fails";
 /// `until_committed`. If the node stops before that flush, the shard is still empty, and its node logs "belongs to a
 /// different translog". Delete the index, or start that shard empty again, with a `cancel` command before `allocate`.
 /// That can collide with the engine's own retries: repeat it only if the shard still has not started after a minute.
+/// Clients get 403 meanwhile, usually for a few seconds; it lasts longer if no node may take the shard. No shard is
+/// started empty while its owner blocks writes to the index or the cluster.
 inline constexpr char kWaitsForFirstCommit[] = "waits_for_first_commit";
 
 // ---- Nodes that leave ----

@@ -18,6 +18,7 @@ struct ShardCopy {
   std::string relocating_to;  ///< the target's name while relocating
   /// When it last failed, by the master's clock; 0 if it has started since, or is missing for another reason.
   std::int64_t failed_at_us = 0;
+  bool is_new = false;  ///< it has not started or failed since its index was created, or since it was allocated empty
 };
 
 }  // namespace esaas::model

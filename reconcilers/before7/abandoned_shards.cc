@@ -10,11 +10,14 @@
 #include <vector>
 
 #include "core/events/event.pb.h"
+#include "core/model/rule_ids.h"
 #include "core/state/evolve_elasticsearch.h"
 #include "core/state/node_facts.h"
 #include "reconcilers/before7/first_commit.h"
+#include "reconcilers/before7/write_stop.h"
 #include "reconcilers/engines/rest/requests.h"
 #include "reconcilers/plan/facts/warrants.h"
+#include "reconcilers/plan/requests/index_replicas.h"
 #include "reconcilers/plan/requests/requests.h"
 
 namespace esaas::reconcile {
@@ -44,24 +47,42 @@ bool is_restoring(const View& view) {
                              [](const state::Operation* one) { return one->request().has_restore_snapshot(); });
 }
 
-std::vector<ShardName> abandoned_shards(const View& view, std::size_t count_max) {
+struct Abandoned {
+  std::vector<ShardName> shards;
+  /// Indices that cannot get the block of first_commit.h, or whose owner's block it would replace.
+  std::set<std::string> blocked;
+};
+
+Abandoned find_abandoned(const View& view, std::size_t count_max) {
   const Observation& seen = *view.fresh();
   const state::Outage& outage = view.cluster().outage();
   const Time oldest = std::max(
       {from_us(outage.since_at_us()) - kNoticedWithin, from_us(outage.volume_left_at_us()), view.now() - kAgeMax});
-  std::vector<ShardName> shards;
+  Abandoned found;
   for (const ShardCopy& copy : seen.shards) {
-    if (!copy.primary || copy.state != ShardState::kUnassigned || shards.size() == count_max) continue;
+    // The engine starts a new shard itself, once a node may take it.
+    if (!copy.primary || copy.state != ShardState::kUnassigned || copy.is_new) continue;
     const auto index = std::ranges::lower_bound(seen.indices, copy.index, {}, &IndexInfo::name);
     if (index == seen.indices.end() || index->name != copy.index) continue;
-    // The block of first_commit.h would replace the owner's, and then be lifted.
-    if (index->blocks_writes && !index->awaits_commit) continue;
     const Time created = from_us(index->created_at_us);
     if (created <= oldest || created > view.now() + kNoticedWithin) continue;
     ShardName name{copy.index, copy.shard};
-    if (std::ranges::binary_search(seen.shards_without_files, name)) shards.push_back(std::move(name));
+    if (!std::ranges::binary_search(seen.shards_without_files, name)) continue;
+    if (is_read_only(seen) || index->is_read_only || (index->blocks_writes && !index->awaits_commit)) {
+      found.blocked.insert(copy.index);
+    } else if (found.shards.size() < count_max) {
+      found.shards.push_back(std::move(name));
+    }
   }
-  return shards;
+  return found;
+}
+
+void hold_blocked(Draft& draft, const std::set<std::string>& indices) {
+  draft.hold_also(rule::kWaitsForFirstCommit, "",
+                  {fmt::format("Shards of {} are not started empty while their index or the cluster is blocked for "
+                               "writes. Lift that block through the engine's own API.",
+                               listed({indices.begin(), indices.end()})),
+                   {}});
 }
 
 /// This flush waits up to a minute for the primary, so the shard usually has its commit at once.
@@ -81,7 +102,8 @@ void reconcile_abandoned_shards(const View& view, Draft& draft) {
   if (!view.cluster().has_outage() || !sees_all_answers(view) || view.fresh()->shards_without_files.empty()) return;
   const std::vector<std::string> nodes = data_nodes(view);
   if (nodes.empty() || is_restoring(view)) return;
-  const auto shards = abandoned_shards(view, std::max<std::size_t>(1, kCommandsMax / nodes.size()));
+  const auto [shards, blocked] = find_abandoned(view, std::max<std::size_t>(1, kCommandsMax / nodes.size()));
+  if (!blocked.empty() && !shows_write_stop(*view.fresh())) hold_blocked(draft, blocked);
   if (shards.empty()) return;
   const std::string subject = fmt::format("{}/{}", shards.front().index, shards.front().shard);
   Time due = from_us(view.cluster().health_since_at_us());

@@ -90,7 +90,8 @@ void reconcile_first_commit(const View& view, Draft& draft) {
   if (view.fresh() == nullptr) return;
   std::vector<std::string> blocked;
   for (const IndexInfo& index : view.fresh()->indices) {
-    if (index.awaits_commit && index.open) blocked.push_back(index.name);
+    // A read-only index would have the engine refuse a request for all of them.
+    if (index.awaits_commit && index.open && !index.is_read_only) blocked.push_back(index.name);
   }
   if (blocked.empty()) return;
   const bool may_act = !waits && sees_all_answers(view) && !do_others_use_blocks(view);
@@ -100,7 +101,7 @@ void reconcile_first_commit(const View& view, Draft& draft) {
       "waits_for_first_commit in the manual.",
       listed(blocked));
   if (!refusal.empty()) why += " Elasticsearch says: " + refusal;
-  draft.hold(rule::kWaitsForFirstCommit, "", {std::move(why), {figure("indices", blocked.size())}});
+  draft.hold_also(rule::kWaitsForFirstCommit, "", {std::move(why), {figure("indices", blocked.size())}});
 }
 
 bool shows_block_until_committed(const Observation& observation) {

@@ -190,13 +190,24 @@ void say_again(const View& view, Draft& draft, std::string_view rule, std::strin
 
 // ---- Red because of it ----
 
-/// The guarded indices that lack a primary, by whether one of them fails.
-std::vector<std::string> red_ones(const View& view, const CopiesByIndex& indices, bool fails) {
+/// Guarded or not. A shard without files is not retried.
+std::vector<std::string> failing_ones(const View& view) {
+  std::set<std::string> names;
+  for (const ShardCopy& copy : view.fresh()->shards) {
+    if (!copy.primary || !is_failing(view, copy)) continue;
+    if (!std::ranges::binary_search(view.fresh()->shards_without_files, ShardName{copy.index, copy.shard}))
+      names.insert(copy.index);
+  }
+  return {names.begin(), names.end()};
+}
+
+/// The guarded indices that lack a primary, of which none fails.
+std::vector<std::string> red_ones(const View& view, const CopiesByIndex& indices) {
   std::vector<std::string> names;
   for (const IndexInfo& index : view.fresh()->indices) {
     const auto copies = indices.find(index.name);
     if (!is_ours(index) || copies == indices.end()) continue;
-    if (copies->second.primary_is_nowhere && copies->second.primary_fails == fails) names.push_back(index.name);
+    if (copies->second.primary_is_nowhere && !copies->second.primary_fails) names.push_back(index.name);
   }
   return names;
 }
@@ -436,10 +447,10 @@ void reconcile_recovery_guard(const View& view, Draft& draft) {
                                               [&](const IndexInfo& index) { return has_removable_guard(view, index); });
   // A watched cluster gets no new guard: its owner has not made it depend on the controller.
   const bool is_exposed = is_of_2x(view) && !state::is_watched(view.cluster()) && may_leave_stale_copies(view);
+  if (is_of_2x(view)) hold_failing(draft, failing_ones(view));
   if (!in_step && !has_guards && !is_exposed) return;
   const CopiesByIndex indices = copies_by_index(view);
-  hold_failing(draft, red_ones(view, indices, /*fails=*/true));
-  const bool red_in_vain = hold_red(view, draft, red_ones(view, indices, /*fails=*/false));
+  const bool red_in_vain = hold_red(view, draft, red_ones(view, indices));
   const auto names = no_longer_guarded(view, draft, indices, in_step || stops_all, red_in_vain);
   set_guards(view, draft, indices, is_exposed ? exposed_to_stale_copies(view) : std::vector<std::string>(), names);
   std::string why;

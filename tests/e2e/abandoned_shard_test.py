@@ -116,6 +116,7 @@ def main():
         survives_a_restart(esaas)
         cluster = Side(esaas, "a").create_of(esaas.version, 2)
         cluster.fill("orders", 20)
+        cluster.create_index("waiting", **{"index.routing.allocation.require._name": "nowhere"})
         obstacles = obstruct(cluster, "new") + obstruct(cluster, "old")
         cluster.create_index("new")
         cluster.create_index("old", creation_date=int(time.time() * 1000) - HOUR_MS)
@@ -128,6 +129,9 @@ def main():
         assert (cluster.count("new"), cluster.count("orders")) == (3, 20)
         assert status_of(cluster, "old") == "red", "an older index may be on a disk that is not mounted"
         assert_blocked_until_committed(cluster)
+        assert not cluster.ask("/_cluster/state/blocks")["blocks"], "an index that only waits for a node is not blocked"
+        cluster.ask("/waiting/_settings", {"index.routing.allocation.require._name": ""}, "PUT")
+        esaas.wait("the engine starts it", lambda: cluster.is_green("waiting"))
         cluster.report("the new index has started, and the old one waits for a person")
 
         esaas.run("cluster", "delete", "a", "--keep", "1h", "--confirm", "a", "--wait")

@@ -59,6 +59,12 @@ def main():
         esaas.wait("nothing is held", lambda: not cluster.holds())
         cluster.report("a repair keeps every write, and the manual's exit promotes the older copy")
 
+        cluster.fill("single", 5, number_of_replicas=0, **{"index.routing.allocation.require._name": "data-0"})
+        (folder / "single/0/translog/translog.ckp").write_bytes(b"")
+        cluster.kill_nodes("node.name=data-0")
+        esaas.wait("its failure is named", lambda: "shard of single has failed" in cluster.show("why", "cluster"), timeout=240)
+        cluster.report("a failing primary without a replica is named too")
+
 
 if __name__ == "__main__":
     main()

@@ -50,6 +50,7 @@ struct Abandoned : Scene {
       reconcile::reconcile_abandoned_shards(reconcile::View(given), draft);
       reconcile::Plan made = draft.take();
       EXPECT_THAT(made.repeats, IsEmpty());
+      if (!made.holds.empty()) why = made.holds.front().why;
       if (made.actions.empty()) continue;
       event::Event& intent = made.actions.front().events.front();
       intent.set_seq(static_cast<std::uint64_t>(1000 + minute));
@@ -66,6 +67,7 @@ struct Abandoned : Scene {
   }
 
   std::string body;  ///< of the last request
+  std::string why;   ///< of the last hold
 };
 
 TEST(AbandonedShards, AreStartedEmptyAtGrowingIntervalsUntilTheOutageEnds) {
@@ -113,6 +115,29 @@ TEST(AbandonedShards, AreNotStartedWhileTheirIndexTakesWrites) {
   EXPECT_EQ(scene.body, R"({"index.blocks.write":"until_committed"})");
 }
 
+TEST(AbandonedShards, AShardThatWasNeverTriedIsLeftToTheEngineAndItsIndexIsNotBlocked) {
+  Abandoned scene;
+  scene.observation.indices[0].blocks_writes = scene.observation.indices[0].awaits_commit = false;
+  scene.observation.shards[0].is_new = true;
+  EXPECT_THAT(scene.tries_in(5), IsEmpty());
+}
+
+TEST(AbandonedShards, AnOwnersBlockIsNamedAndHoldsOnlyItsOwnIndex) {
+  for (const auto block : {&reconcile::IndexInfo::blocks_writes, &reconcile::IndexInfo::is_read_only}) {
+    Abandoned scene;
+    reconcile::IndexInfo other = scene.observation.indices[0];
+    other.name = "other";
+    other.blocks_writes = other.awaits_commit = false;
+    other.*block = true;
+    scene.observation.indices.push_back(other);
+    scene.observation.shards.push_back({.index = "other", .primary = true, .node = {}, .relocating_to = {}});
+    scene.observation.shards_without_files.push_back({"other", 0});
+    EXPECT_THAT(scene.tries_in(0), ElementsAre(0));
+    EXPECT_THAT(scene.body, testing::AllOf(testing::HasSubstr("new"), testing::Not(testing::HasSubstr("other"))));
+    EXPECT_THAT(scene.why, testing::StartsWith("Shards of other are not started empty"));
+  }
+}
+
 TEST(AbandonedShards, AnOutageLastsThroughSilence) {
   Abandoned scene;
   scene.now += minutes{10};
@@ -156,7 +181,6 @@ TEST(AbandonedShards, NothingIsStartedThatMayHaveHadDocuments) {
       {"older than the outage", [](Abandoned& scene) { scene.created(-minutes{3}); }},
       {"dated in the future", [](Abandoned& scene) { scene.created(minutes{30}); }},
       {"without a date", [](Abandoned& scene) { scene.observation.indices[0].created_at_us = 0; }},
-      {"blocked by its owner", [](Abandoned& scene) { scene.observation.indices[0].awaits_commit = false; }},
       {"a day old", [](Abandoned& scene) { scene.now += std::chrono::hours{24}; }},
       {"a node is away", [](Abandoned& scene) { std::erase(scene.observation.nodes, "data-1"); }},
       {"a node has no volume",

@@ -100,6 +100,13 @@ TEST(FirstCommit, TheBlockStaysWhileACloseReliesOnIt) {
   EXPECT_THAT(scene.step(), IsEmpty());
 }
 
+TEST(FirstCommit, AReadOnlyIndexDoesNotKeepAnotherBlocked) {
+  AwaitingCommit scene;
+  scene.observation.indices[0].is_read_only = true;
+  EXPECT_THAT(scene.step(), ElementsAre("flush b"));
+  EXPECT_THAT(scene.step(), ElementsAre("unblock b"));
+}
+
 TEST(FirstCommit, TheOwnersBlockIsLeftAlone) {
   AwaitingCommit scene;
   for (reconcile::IndexInfo& index : scene.observation.indices) index.awaits_commit = false;

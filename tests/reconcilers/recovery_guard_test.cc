@@ -638,6 +638,13 @@ TEST(RecoveryGuard, StaysAsItIsWhileTheNewestCopyFails) {
   EXPECT_TRUE(failed("all", minutes{30}, "data-0").holds(rule::kNewestCopyFails, "")) << "one try may take long";
 }
 
+TEST(RecoveryGuard, AFailingCopyIsNamedWithoutAGuardTooUnlessItHasNoFiles) {
+  Scene scene = failed("", seconds{1});
+  EXPECT_TRUE(scene.holds(rule::kNewestCopyFails, ""));
+  scene.observation.shards_without_files = {{"books", 0}};
+  EXPECT_FALSE(scene.holds(rule::kNewestCopyFails, ""));
+}
+
 TEST(RecoveryGuard, StaysOnAFailingIndexWhenAnotherLosesIt) {
   Scene scene = failed("all", seconds{1});
   add_index(scene, "logs", {"", ""}, "all");

@@ -85,7 +85,9 @@ Result<ShardCopy> parse_copy(const json::value& value, std::string_view index, c
     copy.relocating_to = target->second;
   }
   if (copy.node.empty() != (copy.state == ShardState::kUnassigned)) return bad("a shard's node and state disagree");
-  if (string_at(*object, {"unassigned_info", "reason"}) == "ALLOCATION_FAILED")
+  const auto reason = string_at(*object, {"unassigned_info", "reason"});
+  copy.is_new = reason == "INDEX_CREATED";
+  if (reason == "ALLOCATION_FAILED")
     copy.failed_at_us = parse_rfc3339(string_at(*object, {"unassigned_info", "at"})).transform(to_us).value_or(0);
   return copy;
 }

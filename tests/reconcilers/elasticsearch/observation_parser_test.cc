@@ -197,6 +197,17 @@ TEST(ObservationParser, NamesAnExclusionThatWasMadeByAnIdByIt) {
   EXPECT_THAT(*seen.voting_exclusions, ElementsAre("#QLRcULwrSSqjFnPOH54bmQ", "data-3"));
 }
 
+TEST(ObservationParser, TellsANewShardFromOneWhoseStartWasInterrupted) {
+  for (const std::string reason : {"INDEX_CREATED", "NODE_LEFT"}) {
+    const std::string copy =
+        R"({"state":"UNASSIGNED","primary":true,"shard":0,"unassigned_info":{"reason":")" + reason + R"("}})";
+    Observation seen;
+    ASSERT_TRUE(parse_cluster_state(
+        state_with(R"(,"routing_table":{"indices":{"books":{"shards":{"0":[)" + copy + "]}}}}"), "search", seen));
+    EXPECT_EQ(seen.shards.at(0).is_new, reason == "INDEX_CREATED");
+  }
+}
+
 TEST(ObservationParser, ReadsWhenACopyFailed) {
   const auto failed_at_us = [](const std::string& reason, const std::string& at) {
     const std::string copy = R"({"state":"UNASSIGNED","primary":true,"shard":0,"unassigned_info":{"reason":")" +
