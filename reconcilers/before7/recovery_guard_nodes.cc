@@ -50,8 +50,9 @@ bool needs_guard(const View& view, const Node& node) { return !node.removing() |
 std::vector<const Node*> nodes_in_step(const View& view) {
   std::vector<const Node*> nodes;
   for (const Node& node : view.cluster().nodes()) {
-    // A full restart ends the restarts of single nodes, but waits for a growth.
-    if (view.cluster().has_full_restart() && (!node.has_growth() || !is_joined(node))) continue;
+    // A full restart ends the restarts of single nodes, but waits for a node that grows or leaves.
+    const bool is_awaited = (node.has_growth() || node.removing()) && is_joined(node);
+    if (view.cluster().has_full_restart() && !is_awaited) continue;
     if (is_in_step(view, node)) nodes.push_back(&node);
   }
   return nodes;

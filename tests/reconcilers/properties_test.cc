@@ -252,6 +252,19 @@ TEST(ReconcilerProperties, MastersCannotSplitWhenAnIncompleteClusterShrinksAndGr
   EXPECT_EQ(world.violations, std::vector<std::string>{});
 }
 
+TEST(ReconcilerProperties, AFullRestartAndTheReplacementOfTheOnlyMasterDoNotWaitForEachOther) {
+  using enum Act;
+  World world(14);
+  world.create({World::group("data", 1), World::group("front", 1, {model::NODE_ROLE_COORDINATING})});
+  ASSERT_TRUE(world.settle());
+  world.index("first", 1, 1);
+  const std::vector<Step> script{{kResize, 3}, {kWait, 1}, {kRestartAll}, {kFail, 2}, {kPause}, {kWait, 2}, {kFail, 5}};
+  for (const Step& step : script) take(world, step);
+  heal(world);
+  EXPECT_TRUE(world.settle(600)) << world.show();
+  EXPECT_EQ(world.violations, std::vector<std::string>{});
+}
+
 TEST(ReconcilerProperties, ARestoreHealsAClusterThatLostNodesBeforeItWasSeen) {
   using enum Act;
   const std::vector<Step> without_master{{kSilence},  {kWait, 1}, {kFail, 1}, {kWait, 1}, {kFail, 1},
