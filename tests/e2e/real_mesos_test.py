@@ -209,10 +209,10 @@ class RealMesos(ClusterStory):
         sandbox = self.flood_output()
         self.begin_writing()
         self.lose_a_node()
+        self.expect_trimmed_output(sandbox)  # the next step may give data-0 another sandbox
         self.lose_parts()
         self.scale_out()
         self.end_writing()
-        self.expect_trimmed_output(sandbox)
         self.delete()
         self.esaas.stop()
         done = self.esaas.run("log", "fold", "--data-dir", str(self.esaas.data))
