@@ -10,6 +10,7 @@
 
 #include "core/events/event.pb.h"
 #include "core/state/close_blocks.h"
+#include "core/state/evolve_elasticsearch.h"
 #include "reconcilers/engines/rest/requests.h"
 #include "reconcilers/plan/action_names.h"
 #include "reconcilers/plan/steps/write_block.h"
@@ -51,10 +52,16 @@ WantedRequest write_block(const SideOperation& operation, const std::string& ind
   return request;
 }
 
-bool is_to_be_unblocked(const state::Cluster& cluster, std::span<const IndexInfo* const> indices) {
-  const auto& left = cluster.write_blocks().indices();
+bool is_to_be_unblocked(const View& view, std::span<const IndexInfo* const> indices) {
+  const auto& left = view.cluster().write_blocks().indices();
   const std::set<std::string_view> names(left.begin(), left.end());
-  return std::ranges::any_of(indices, [&](const IndexInfo* index) { return names.contains(index->name); });
+  const auto lifts = [](const state::ElasticsearchRequest& request) {
+    return request.purpose() == state::kUnblockCommitted && !request.answered();
+  };
+  const bool may_be_lifted = !sees_all_answers(view) || std::ranges::any_of(view.cluster().requests(), lifts);
+  return std::ranges::any_of(indices, [&](const IndexInfo* index) {
+    return names.contains(index->name) || (index->awaits_commit && may_be_lifted);
+  });
 }
 
 bool has_come(SideOperation& operation, Time moment) {
@@ -108,7 +115,7 @@ Result<bool> flush(SideOperation& operation, std::vector<std::string> names, Tim
 
 Result<bool> stop_writes_for_close(SideOperation& operation, std::span<const IndexInfo* const> indices) {
   // A block that is about to be lifted would look like the owner's, and protect nothing.
-  if (is_to_be_unblocked(operation.view().cluster(), indices)) return false;
+  if (is_to_be_unblocked(operation.view(), indices)) return false;
   std::vector<std::string> open;
   std::vector<std::string> writable;
   for (const IndexInfo* index : indices) {

@@ -3,6 +3,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "core/state/evolve_elasticsearch.h"
 #include "reconcilers/engines/rest/request_answer.h"
 #include "reconcilers/plan/steps/side_operation.h"
 #include "tests/reconcilers/side_scene.h"
@@ -151,6 +152,24 @@ TEST(CloseOnOldEngines, DoesNotRelyOnABlockThatIsAboutToBeLifted) {
   side.close("left");
   side.pass(seconds{2});
   EXPECT_THAT(side.lines(), ElementsAre(is_block_of("left", "false")));
+}
+
+TEST(CloseOnOldEngines, ReliesOnTheBlockUntilACommitOnlyIfItIsNotBeingLifted) {
+  for (const bool is_lifted : {true, false}) {
+    CloseScene side;
+    reconcile::IndexInfo& index = side.index("new", 1);
+    index.blocks_writes = index.awaits_commit = true;
+    if (is_lifted) {
+      state::ElasticsearchRequest& lift = *side.scene.cluster.add_requests();
+      lift.set_seq(1);
+      lift.set_purpose(std::string(state::kUnblockCommitted));
+      lift.set_subject("new");
+    }
+    side.close("new");
+    side.pass(seconds{2});
+    const auto has_flush = testing::Contains(StartsWith("POST /new/_flush/synced"));
+    EXPECT_EQ(testing::Value(side.lines(), has_flush), !is_lifted);
+  }
 }
 
 TEST(CloseOnNewEngines, OpensWhatAnUnfinishedAttemptMayHaveBlockedWhenTheNextIsRefused) {
