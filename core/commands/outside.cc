@@ -30,8 +30,9 @@ bool needs_own_nodes(const state::Cluster& cluster, const Request& request) {
     case Request::kSuspend:
     case Request::kSecurity:
     case Request::kCopy:
-    case Request::kSetUser:
-    case Request::kRestoreKept: return true;
+    case Request::kSetUser: return true;
+    // In a take-over the volume may have the last copy of a shard, without which no old node can leave.
+    case Request::kRestoreKept: return cluster.spec().outside();
     default: return false;
   }
 }

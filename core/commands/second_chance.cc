@@ -19,6 +19,7 @@
 #include "core/state/following.h"
 #include "core/state/kept.h"
 #include "core/state/node_facts.h"
+#include "core/state/outside.h"
 #include "core/state/platforms.h"
 
 namespace esaas::command {
@@ -133,7 +134,7 @@ const state::Node* node_that_swaps(const state::Cluster& cluster, const model::K
     only = &node;
   }
   const model::NodeGroup* group = state::group_of_volume(cluster, kept.name());
-  if (only == nullptr || group == nullptr || only->group() != group->name()) return nullptr;
+  if (only == nullptr || state::is_outside(*only) || group == nullptr || only->group() != group->name()) return nullptr;
   // Another node that came while this one had its present volume was its peer, and may lack the votes to start alone.
   const auto own = model::parse_id(only->place().volume_id());
   const bool was_peer = own && other && own->node != other->node && own->seq < other->seq && only->name() == own->node;

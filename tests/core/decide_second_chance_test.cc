@@ -3,6 +3,7 @@
 
 #include "core/commands/admission.h"
 #include "core/commands/second_chance.h"
+#include "core/model/platforms.h"
 #include "core/model/rule_ids.h"
 #include "tests/core/requests.h"
 #include "tests/core/story.h"
@@ -176,6 +177,8 @@ TEST(NodeThatSwaps, TheOnlyMasterKeepsItsVolumeBesideThatOfAFormerPeer) {
   EXPECT_FALSE(swaps_for("search.data-2.volume-90"));
   EXPECT_TRUE(swaps_for("search.data-0.volume-9"));
   EXPECT_TRUE(swaps_for("search.data-0.volume-90")) << "it has left that one for its first";
+  node.mutable_place()->set_agent_id(model::agent_id_on(model::kOutside, "old-host"));
+  EXPECT_FALSE(swaps_for("search.data-0.volume-90")) << "only its owner can start an old node";
 }
 
 TEST(NodeThatSwaps, FromVersion7AMasterThatHasNeverRunDoesNotCount) {

@@ -36,5 +36,18 @@ TEST(AdoptedCluster, CannotBeDeletedOnceItsMoveHasBegun) {
   EXPECT_TRUE(check_outside(cluster, request));
 }
 
+TEST(AdoptedCluster, RestoresAVolumeOnlyWhileEsaasStartsItsNodes) {
+  state::Cluster cluster;
+  cluster.mutable_outside();
+  cluster.add_nodes()->mutable_place()->set_agent_id(model::agent_id_on(model::kOutside, "old-host"));
+  model::Request request;
+  request.mutable_restore_kept();
+  EXPECT_TRUE(check_outside(cluster, request));
+  cluster.mutable_spec()->set_outside(true);
+  const auto going_back = check_outside(cluster, request);
+  ASSERT_FALSE(going_back);
+  EXPECT_TRUE(going_back.error().detail.contains("moved first")) << going_back.error().detail;
+}
+
 }  // namespace
 }  // namespace esaas::command
