@@ -4,12 +4,14 @@
 
 #include <algorithm>
 #include <chrono>
+#include <ranges>
 #include <string_view>
 #include <vector>
 
 #include "core/model/rule_ids.h"
 #include "core/state/evolve_elasticsearch.h"
 #include "core/state/following.h"
+#include "reconcilers/clusters/policies/policy_runs.h"
 #include "reconcilers/plan/requests/index_replicas.h"
 #include "reconcilers/plan/requests/request_series.h"
 #include "reconcilers/plan/steps/write_block.h"
@@ -31,6 +33,32 @@ bool do_others_use_blocks(const View& view) {
   const state::FleetState* fleet = view.input().fleet;
   return view.cluster().has_write_blocks() || std::ranges::any_of(view.input().side_operations, closes) ||
          (fleet != nullptr && std::ranges::any_of(state::followers_of(*fleet, view.cluster()), switches));
+}
+
+bool is_changing_block(const state::ElasticsearchRequest& request) {
+  return !request.answered() &&
+         (request.purpose() == state::kBlockUntilCommitted || request.purpose() == state::kUnblockCommitted);
+}
+
+/// A repeat may come hours later, and would replace a block that the owner has set since. Returns whether any request
+/// is unanswered.
+bool repeat_changes_of_block(const View& view, Draft& draft) {
+  auto unanswered = view.cluster().requests() | std::views::filter(is_changing_block);
+  if (unanswered.empty()) return false;
+  if (view.fresh() == nullptr) return true;
+  std::set<std::string_view> blocked_by_owner;
+  for (const IndexInfo& index : view.fresh()->indices) {
+    if (index.blocks_writes && !index.awaits_commit) blocked_by_owner.insert(index.name);
+  }
+  const auto is_blocked_by_owner = [&](auto name) { return blocked_by_owner.contains(std::string_view(name)); };
+  for (const state::ElasticsearchRequest& request : unanswered) {
+    if (std::ranges::any_of(std::views::split(request.subject(), ','), is_blocked_by_owner)) {
+      withdraw_request(draft, request);
+    } else {
+      repeat_request(view, draft, request);
+    }
+  }
+  return true;
 }
 
 /// Intends the request, unless it is under way or was refused just now. Returns the last refusal, if any.
@@ -85,16 +113,16 @@ bool block_until_committed(const View& view, Draft& draft, const std::set<std::s
 }
 
 void reconcile_first_commit(const View& view, Draft& draft) {
-  const bool waits =
-      repeat_unanswered(view, draft, {state::kBlockUntilCommitted, state::kConfirmCommit, state::kUnblockCommitted});
-  if (view.fresh() == nullptr) return;
+  const bool changes_block = repeat_changes_of_block(view, draft);
+  const bool flushes = repeat_unanswered(view, draft, {state::kConfirmCommit});
+  if (view.fresh() == nullptr) return hold_as_before(view, draft, rule::kWaitsForFirstCommit);
   std::vector<std::string> blocked;
   for (const IndexInfo& index : view.fresh()->indices) {
     // A read-only index would have the engine refuse a request for all of them.
     if (index.awaits_commit && index.open && !index.is_read_only) blocked.push_back(index.name);
   }
   if (blocked.empty()) return;
-  const bool may_act = !waits && sees_all_answers(view) && !do_others_use_blocks(view);
+  const bool may_act = !changes_block && !flushes && sees_all_answers(view) && !do_others_use_blocks(view);
   const std::string refusal = may_act ? flush_and_unblock(view, draft, blocked) : std::string();
   std::string why = fmt::format(
       "Writes to {} are refused until the shards that are started empty have been flushed. If the index stays red, see "
@@ -102,6 +130,11 @@ void reconcile_first_commit(const View& view, Draft& draft) {
       listed(blocked));
   if (!refusal.empty()) why += " Elasticsearch says: " + refusal;
   draft.hold_also(rule::kWaitsForFirstCommit, "", {std::move(why), {figure("indices", blocked.size())}});
+}
+
+bool waits_for_first_commit(const state::Cluster& cluster) {
+  return std::ranges::contains(cluster.holds(), rule::kWaitsForFirstCommit, &state::Hold::rule) ||
+         std::ranges::any_of(cluster.requests(), is_changing_block);
 }
 
 bool shows_block_until_committed(const Observation& observation) {

@@ -3,6 +3,8 @@
 #include "core/state/following.h"
 #include "core/gate/gate.h"
 #include "core/model/companion_kind.h"
+#include "core/model/rule_ids.h"
+#include "core/state/evolve_elasticsearch.h"
 #include "reconcilers/clusters/following/stale_receipts.h"
 #include "reconcilers/engines/copy/index_names.h"
 #include "tests/core/following_fixture.h"
@@ -22,6 +24,25 @@ TEST_F(FollowingTest, ASwitchReversesTheDirection) {
   EXPECT_TRUE(story_.cluster().following().blocked().empty());
   EXPECT_EQ(answer({}, "search"), model::COPY_STAGE_FOLLOWING);
   EXPECT_EQ(story_.refusal(on("next", R"({"delete":{"confirm":"next"}})")).rule, "fits_following");
+}
+
+TEST_F(FollowingTest, ASwitchBlocksNoWritesWhileTheSourceWaitsForAFirstCommit) {
+  story_.accept(on("next", R"({"copy":{"source":"search"}})"));
+  EXPECT_EQ(answer({}), model::COPY_STAGE_COMPARING);
+  state::Cluster& source = story_.state.clusters.at("search");
+  source.add_holds()->set_rule(std::string(rule::kWaitsForFirstCommit));
+  const Plan plan = settle();
+  EXPECT_EQ(story_.cluster("next").following().stage(), model::COPY_STAGE_FOLLOWING);
+  EXPECT_TRUE(plan.copy) << "the copy goes on";
+  ASSERT_EQ(plan.holds.size(), 1U);
+  EXPECT_TRUE(plan.holds.front().why.contains(rule::kWaitsForFirstCommit)) << plan.holds.front().why;
+
+  source.clear_holds();
+  source.add_requests()->set_purpose(std::string(state::kUnblockCommitted));
+  settle();
+  EXPECT_EQ(story_.cluster("next").following().stage(), model::COPY_STAGE_FOLLOWING) << "the lift may still arrive";
+  source.clear_requests();
+  EXPECT_EQ(answer(CopyResult{.writable = {"books"}}), model::COPY_STAGE_LAST_PASS);
 }
 
 TEST_F(FollowingTest, AReleaseMovesTheConsumersOfKafkaAsTheyAre) {

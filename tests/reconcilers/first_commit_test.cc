@@ -5,6 +5,9 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <algorithm>
+
+#include "core/model/rule_ids.h"
 #include "core/state/evolve_elasticsearch.h"
 #include "tests/reconcilers/scene.h"
 
@@ -55,6 +58,21 @@ struct AwaitingCommit : Scene {
       requests.push_back((request.purpose() == state::kConfirmCommit ? "flush " : "unblock ") + request.subject());
     }
     return requests;
+  }
+
+  /// Plans once with a request about "a,b" whose answer was lost.
+  reconcile::Plan plan_with_unanswered(std::string_view purpose, bool is_observed = true) {
+    cluster.clear_requests();
+    state::ElasticsearchRequest& request = *cluster.add_requests();
+    request.set_seq(seq);
+    request.set_purpose(std::string(purpose));
+    request.set_subject("a,b");
+    observation.observed_at = now;
+    reconcile::Input given = input();
+    if (!is_observed) given.observation = nullptr;
+    reconcile::Draft draft(given);
+    reconcile::reconcile_first_commit(reconcile::View(given), draft);
+    return draft.take();
   }
 
   state::Operation close;
@@ -112,6 +130,26 @@ TEST(FirstCommit, TheOwnersBlockIsLeftAlone) {
   for (reconcile::IndexInfo& index : scene.observation.indices) index.awaits_commit = false;
   EXPECT_THAT(scene.step(), IsEmpty());
   EXPECT_THAT(scene.why, IsEmpty());
+}
+
+TEST(FirstCommit, ARepeatDoesNotReplaceABlockThatTheOwnerHasSetSince) {
+  for (const std::string_view purpose : {state::kBlockUntilCommitted, state::kUnblockCommitted}) {
+    AwaitingCommit scene;
+    EXPECT_EQ(scene.plan_with_unanswered(purpose).repeats.size(), 1U);
+    EXPECT_THAT(scene.plan_with_unanswered(purpose, false).repeats, IsEmpty()) << "the blocks are not known";
+    scene.observation.indices[1].awaits_commit = false;
+    const reconcile::Plan plan = scene.plan_with_unanswered(purpose);
+    EXPECT_THAT(plan.repeats, IsEmpty());
+    ASSERT_EQ(plan.actions.size(), 1U);
+    EXPECT_EQ(plan.actions.front().events.front().elasticsearch_request_answered().request_seq(), scene.seq);
+  }
+}
+
+TEST(FirstCommit, TheHoldOutlastsAGapInTheObservations) {
+  AwaitingCommit scene;
+  scene.cluster.add_holds()->set_rule(std::string(rule::kWaitsForFirstCommit));
+  const reconcile::Plan plan = scene.plan_with_unanswered(state::kConfirmCommit, false);
+  EXPECT_TRUE(std::ranges::contains(plan.holds, rule::kWaitsForFirstCommit, &reconcile::Hold::rule));
 }
 
 }  // namespace

@@ -16,6 +16,7 @@
 #include "core/state/addresses.h"
 #include "core/state/following.h"
 #include "core/state/security.h"
+#include "reconcilers/before7/first_commit.h"
 #include "reconcilers/clusters/following/carrying.h"
 #include "reconcilers/clusters/following/direct_clients.h"
 #include "reconcilers/clusters/following/failover.h"
@@ -133,6 +134,9 @@ class Follower {
   [[nodiscard]] bool wants_switch() const {
     return operation_ && !request().copy().standby() && !operation_->record().paused();
   }
+
+  /// The switch would replace that block, or have its own lifted.
+  [[nodiscard]] bool source_uses_blocks() const { return !is_of_url() && waits_for_first_commit(*view_.source()); }
 
   [[nodiscard]] bool accepts_differences() const {
     return request().copy().accept_differences() || request().switch_over().accept_differences();
@@ -375,7 +379,9 @@ class Follower {
       return operation_->succeed(fmt::format("The standby follows {}.{}{}", next_.source(),
                                              next_.findings().empty() ? "" : "\n", fmt::join(next_.findings(), "\n")));
     if (fails_over() || tells_of_direct_writes()) return;
-    if (!wants_switch() || !is_ready) return order();
+    if (wants_switch() && source_uses_blocks())
+      hold(kCopyIsStalled, "The switch waits until `esaas why` shows no waits_for_first_commit for " + next_.source());
+    if (!wants_switch() || !is_ready || source_uses_blocks()) return order();
     enter(model::COPY_STAGE_COMPARING, "Queries run on both clusters.");
   }
 
@@ -396,6 +402,7 @@ class Follower {
 
   void compare() {
     if (!wants_switch()) return enter(model::COPY_STAGE_FOLLOWING, "The switch is no longer wanted.");
+    if (source_uses_blocks()) return enter(model::COPY_STAGE_FOLLOWING, "The source waits for a first commit.");
     if (fails_over()) return;
     if (!is_of_url() && source_has_consumers(view_)) return draft_.check_soon();
     const CopyResult* result = work();

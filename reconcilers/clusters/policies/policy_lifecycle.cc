@@ -139,13 +139,7 @@ void withdraw_unwanted(const View& view, Draft& draft) {
       draft.check_at(due);
       continue;
     }
-    event::Event event;
-    event::ElasticsearchRequestAnswered& payload = *event.mutable_elasticsearch_request_answered();
-    payload.set_request_seq(request.seq());
-    payload.set_purpose(request.purpose());
-    payload.set_accepted(true);
-    payload.set_why("It is no longer needed.");
-    draft.act(action::kWithdrawRequest, std::move(event));
+    withdraw_request(draft, request);
   }
 }
 

@@ -89,6 +89,16 @@ bool repeat_unanswered(const View& view, Draft& draft, std::initializer_list<std
   return waits;
 }
 
+void withdraw_request(Draft& draft, const state::ElasticsearchRequest& request) {
+  event::Event event;
+  event::ElasticsearchRequestAnswered& payload = *event.mutable_elasticsearch_request_answered();
+  payload.set_request_seq(request.seq());
+  payload.set_purpose(request.purpose());
+  payload.set_accepted(true);
+  payload.set_why("It is no longer needed.");
+  draft.act(action::kWithdrawRequest, std::move(event));
+}
+
 Time next_repeat(const View& view, const state::ElasticsearchRequest& request) {
   // A repeat stays due for as long as the controller skips further ones, so it is sent once.
   const Time from = view.now() - view.settings().settings_repeat;

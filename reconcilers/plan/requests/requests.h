@@ -71,6 +71,9 @@ void repeat_request(const View& view, Draft& draft, const state::ElasticsearchRe
 /// Repeats every unanswered request with one of these purposes. Returns whether there was one.
 bool repeat_unanswered(const View& view, Draft& draft, std::initializer_list<std::string_view> purposes);
 
+/// Ends an unanswered request that must not be repeated. One that is already on its way may still take effect.
+void withdraw_request(Draft& draft, const state::ElasticsearchRequest& request);
+
 /// When to repeat a request that was answered but had no effect: after a minute, then at intervals that double, up to
 /// an hour.
 Time next_repeat(const View& view, const state::ElasticsearchRequest& request);
