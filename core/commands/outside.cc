@@ -31,8 +31,8 @@ bool needs_own_nodes(const state::Cluster& cluster, const Request& request) {
     case Request::kSecurity:
     case Request::kCopy:
     case Request::kSetUser: return true;
-    // In a take-over the volume may have the last copy of a shard, without which no old node can leave.
-    case Request::kRestoreKept: return cluster.spec().outside();
+    // The volume may have the last copy of a shard, without which no node can leave, in either direction.
+    case Request::kRestoreKept: return state::is_watched(cluster);
     default: return false;
   }
 }

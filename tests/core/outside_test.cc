@@ -36,7 +36,7 @@ TEST(AdoptedCluster, CannotBeDeletedOnceItsMoveHasBegun) {
   EXPECT_TRUE(check_outside(cluster, request));
 }
 
-TEST(AdoptedCluster, RestoresAVolumeOnlyWhileEsaasStartsItsNodes) {
+TEST(AdoptedCluster, RestoresAVolumeUnlessItIsOnlyWatched) {
   state::Cluster cluster;
   cluster.mutable_outside();
   cluster.add_nodes()->mutable_place()->set_agent_id(model::agent_id_on(model::kOutside, "old-host"));
@@ -44,9 +44,12 @@ TEST(AdoptedCluster, RestoresAVolumeOnlyWhileEsaasStartsItsNodes) {
   request.mutable_restore_kept();
   EXPECT_TRUE(check_outside(cluster, request));
   cluster.mutable_spec()->set_outside(true);
-  const auto going_back = check_outside(cluster, request);
-  ASSERT_FALSE(going_back);
-  EXPECT_TRUE(going_back.error().detail.contains("moved first")) << going_back.error().detail;
+  const auto watched = check_outside(cluster, request);
+  ASSERT_FALSE(watched);
+  EXPECT_TRUE(watched.error().detail.contains("moved first")) << watched.error().detail;
+  cluster.mutable_spec()->add_node_groups()->set_name("data");
+  cluster.add_nodes()->set_group("data");
+  EXPECT_TRUE(check_outside(cluster, request)) << "on the way back";
 }
 
 }  // namespace

@@ -1,7 +1,7 @@
-"""take_over_lost_node_test.py ESAAS VERSION: in a take-over, a new node with the only copy of a shard is declared lost, and its
-machine comes back.
+"""take_over_lost_node_test.py ESAAS VERSION [back]: in a take-over, a new node with the only copy of a shard is declared lost, and
+its machine comes back.
 
-No old node can leave the red cluster, so the take-over ends only after `kept restore`.
+No node can leave the red cluster, so the take-over, or the way back, ends only after `kept restore`.
 """
 
 import contextlib
@@ -9,12 +9,13 @@ import sys
 
 from cluster_story import ClusterStory
 from documents import ask
-from old_cluster import OldCluster
+from old_cluster import TRANSPORT_PORT, OldCluster
 from real_mesos import AgentSpec, main
 
 VERSION = sys.argv[2]
 IS_BEFORE_7 = VERSION.startswith("2.")
-NETWORK = f"127.0.{191 + IS_BEFORE_7}"
+GOES_BACK = sys.argv[3:] == ["back"]
+NETWORK = f"127.0.{191 + IS_BEFORE_7 + 2 * GOES_BACK}"
 DOCUMENTS = 60
 
 
@@ -80,15 +81,29 @@ class LostInTakeOver(ClusterStory):
             ask(self.known[0], "/books/_refresh", method="POST", timeout=30)
             return ask(self.known[0], "/books/_count", timeout=30)["count"]
 
+    def restore(self, volume):
+        self.esaas.run("kept", "restore", self.name, volume, "--wait", "--timeout", "240")
+
+    def go_on(self, volume):
+        self.restore(volume)
+        while self.old.processes:
+            self.retire(self.next_old_node())
+        assert not set(self.old.hosts) & set(self.esaas.nodes(self.name))
+
+    def go_back(self, volume):
+        self.esaas.run("cluster", "move", self.name, "--platform", "outside")
+        assert self.esaas.cluster(self.name)["spec"]["outside"]
+        self.restore(volume)
+        for name in set(self.old.hosts) - set(self.old.processes):
+            self.old.start(name, [f"{self.old.hosts['es-m0']}:{TRANSPORT_PORT}"], empty=True)
+        self.esaas.wait("only old nodes are left", lambda: set(self.esaas.nodes(self.name)) == set(self.old.hosts), 240)
+
     def run(self):
         with contextlib.closing(self.old):
             self.adopt()
             volume = self.lose_the_first_new_node()
-            self.esaas.run("kept", "restore", self.name, volume, "--wait", "--timeout", "240")
-            while self.old.processes:
-                self.retire(self.next_old_node())
-            self.esaas.wait("all documents are on new nodes", lambda: self.count() == DOCUMENTS)
-            assert not set(self.old.hosts) & set(self.esaas.nodes(self.name))
+            (self.go_back if GOES_BACK else self.go_on)(volume)
+            self.esaas.wait("every document is there", lambda: self.count() == DOCUMENTS)
 
 
 if __name__ == "__main__":

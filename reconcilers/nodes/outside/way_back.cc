@@ -67,7 +67,9 @@ void reconcile_way_back(const View& view, Draft& draft) {
     return node.removing() && !view.is_companion(node) && !state::is_outside(node) &&
            (may_run(node) || view.is_master_eligible(node));
   });
-  if (one_leaves) return;
+  const bool one_returns = std::ranges::any_of(
+      cluster.nodes(), [&](const Node& node) { return node.has_kept_volume() && !view.is_companion(node); });
+  if (one_leaves || one_returns) return;
   for (const bool has_votes : {false, true}) {
     for (const model::NodeGroup& group : cluster.spec().node_groups()) {
       if (state::is_companion(group) || state::is_master_eligible(group) != has_votes) continue;
