@@ -13,6 +13,17 @@ bool may_join_with_data(const View& view, const Node& node) {
          (has_place(node) || node.has_kept_volume());
 }
 
+/// A node forgets a master that fails, and then has only the addresses of its launch. No restart helps while the master
+/// waits for another node too.
+bool has_outlived_its_masters(const View& view, const Node& node) {
+  return std::ranges::all_of(view.cluster().nodes(), [&](const Node& other) {
+    if (view.is_master_eligible(other) && has_place(other) && other.place_seq() < node.task().launch_seq())
+      return false;
+    return &other == &node || !other.ever_joined() || !may_join_with_data(view, other) ||
+           other.task().state() == model::TASK_STATE_RUNNING;
+  });
+}
+
 }  // namespace
 
 bool is_in_cold_start(const View& view, const Node& node) {
@@ -47,12 +58,13 @@ bool awaits_lost_data_nodes(const View& view, const Node& node) {
 }
 
 bool seeks_lost_masters(const View& view, const Node& node) {
-  if (!view.cluster().has_metadata_lost_seq() || !view.is_not_recovered() || view.is_master_eligible(node))
-    return false;
+  if (!view.is_not_recovered() || view.is_master_eligible(node)) return false;
   // The master only counts, so a node that it does not wait for would end its wait early.
   if (!node.ever_joined() || !may_join_with_data(view, node)) return false;
+  const bool has_outlived = has_outlived_its_masters(view, node);
   return std::ranges::any_of(view.cluster().nodes(), [&](const Node& master) {
-    return !master.lost_volume_id().empty() && master.place_seq() > node.task().launch_seq() &&
+    const bool is_successor = view.cluster().has_metadata_lost_seq() && !master.lost_volume_id().empty();
+    return (has_outlived || is_successor) && master.place_seq() > node.task().launch_seq() &&
            is_in_cold_start(view, master);
   });
 }

@@ -16,6 +16,7 @@ foreach(version 2.3.3 7.17.28)
 endforeach()
 story(forced_moves faults forced_moves)
 story(abandoned_shard faults abandoned_shard)
+story(replaced_master faults replaced_master)
 story(damaged_translog faults damaged_translog)
 
 # Tenants are kept apart.
