@@ -12,7 +12,7 @@ bool hold_cold_start(const View& view, Draft& draft);
 /// One was given up. The number is fixed at the launch, so only a restart lowers it.
 bool awaits_lost_data_nodes(const View& view, const state::Node& node);
 
-/// The node has only the addresses of masters that were given up, and their successor answers only once it has joined.
+/// The node has only the addresses of lost or replaced masters, and their successor answers only once it has joined.
 bool seeks_lost_masters(const View& view, const state::Node& node);
 
 }  // namespace esaas::reconcile

@@ -17,7 +17,7 @@ bool block_until_committed(const View& view, Draft& draft, const std::set<std::s
 /// Flushes and unblocks the indices whose primaries have all started.
 void reconcile_first_commit(const View& view, Draft& draft);
 
-/// The block is in force, or is being set or lifted. Meanwhile nobody else may set or rely on a write block.
+/// The block is in force, or is being set or lifted. A switch must not block writes meanwhile.
 bool waits_for_first_commit(const state::Cluster& cluster);
 
 bool shows_block_until_committed(const Observation& observation);
