@@ -11,7 +11,6 @@
 #include "core/model/rule_ids.h"
 #include "core/state/evolve_elasticsearch.h"
 #include "core/state/following.h"
-#include "reconcilers/clusters/policies/policy_runs.h"
 #include "reconcilers/plan/requests/index_replicas.h"
 #include "reconcilers/plan/requests/request_series.h"
 #include "reconcilers/plan/steps/write_block.h"
@@ -115,7 +114,7 @@ bool block_until_committed(const View& view, Draft& draft, const std::set<std::s
 void reconcile_first_commit(const View& view, Draft& draft) {
   const bool changes_block = repeat_changes_of_block(view, draft);
   const bool flushes = repeat_unanswered(view, draft, {state::kConfirmCommit});
-  if (view.fresh() == nullptr) return hold_as_before(view, draft, rule::kWaitsForFirstCommit);
+  if (view.fresh() == nullptr) return draft.hold_as_before(rule::kWaitsForFirstCommit);
   std::vector<std::string> blocked;
   for (const IndexInfo& index : view.fresh()->indices) {
     // A read-only index would have the engine refuse a request for all of them.

@@ -80,6 +80,14 @@ void Draft::hold_also(std::string_view rule, std::string_view node, Refusal refu
   for (model::Figure& one : refusal.basis) found.basis.push_back(std::move(one));
 }
 
+void Draft::hold_as_before(std::string_view rule_prefix) {
+  for (const state::Hold& before : input_.cluster.holds()) {
+    if (!before.rule().starts_with(rule_prefix)) continue;
+    hold(before.rule(), before.node(), {before.why(), {before.basis().begin(), before.basis().end()}},
+         input_.now + std::chrono::minutes{1});
+  }
+}
+
 Duration Draft::wait(Timer::Kind kind, std::string_view subject) {
   plan_.timers.emplace(kind, subject);
   return std::max(input_.now - state::timer_since(input_.cluster, kind, subject).value_or(input_.now), Duration{});

@@ -44,6 +44,8 @@ class Draft {
   void hold(std::string_view rule, std::string_view node, Refusal refusal, Time next_check);
   /// The same, but said beside what the rule holds back already: its sentence and figures are added to that hold.
   void hold_also(std::string_view rule, std::string_view node, Refusal refusal);
+  /// Repeats the cluster's holds whose rules have this prefix, for a plan that lacks the facts to judge them again.
+  void hold_as_before(std::string_view rule_prefix);
   /// Keeps the timer running, and returns for how long every plan has.
   Duration wait(Timer::Kind kind, std::string_view subject = {});
   [[nodiscard]] bool waits(Timer::Kind kind) const { return plan_.timers.contains({kind, {}}); }

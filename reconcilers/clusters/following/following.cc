@@ -24,7 +24,6 @@
 #include "reconcilers/clusters/following/report_texts.h"
 #include "reconcilers/clusters/following/stage_events.h"
 #include "reconcilers/clusters/following/write_blocks.h"
-#include "reconcilers/clusters/policies/policy_runs.h"
 #include "reconcilers/engines/copy/index_names.h"
 #include "reconcilers/engines/rest/requests.h"
 #include "reconcilers/nodes/proxies/bulks.h"
@@ -560,7 +559,7 @@ class Follower {
       next_.clear_blocked();
       return enter(model::COPY_STAGE_COPYING, "It catches up with " + next_.source() + ".");
     }
-    if (result == nullptr) return hold_as_before(view_, draft_, rule::kDirectClientsAreSeen);
+    if (result == nullptr) return draft_.hold_as_before(rule::kDirectClientsAreSeen);
     if (!result->writable.empty()) {
       note_blocks(result->writable);
       return enter(model::COPY_STAGE_COPYING, "Indices that were created meanwhile are blocked too.");
@@ -568,7 +567,7 @@ class Follower {
     if (result->direct_clients->are_seen && waited >= kClientsAreToldAfter) {
       hold(rule::kDirectClientsAreSeen, why_it_stays_blocked(view_.cluster(), *result->direct_clients));
     } else {
-      hold_as_before(view_, draft_, rule::kDirectClientsAreSeen);
+      draft_.hold_as_before(rule::kDirectClientsAreSeen);
     }
     order();
   }

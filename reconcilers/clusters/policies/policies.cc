@@ -7,7 +7,6 @@
 
 #include "core/state/outside.h"
 #include "reconcilers/clusters/policies/policy_lifecycle.h"
-#include "reconcilers/clusters/policies/policy_runs.h"
 #include "reconcilers/clusters/policies/policy_shards.h"
 #include "reconcilers/clusters/policies/policy_snapshots.h"
 #include "reconcilers/clusters/policies/policy_zones.h"
@@ -71,7 +70,7 @@ void report_drift(const View& view, Draft& draft) {
   std::vector<std::string> drifted;
   for (const model::ContentItem& item : view.cluster().spec().content().items()) {
     const es::Found found = es::find_definition(*view.fresh(), item);
-    if (!found.is_known) return hold_as_before(view, draft, kPolicyContentDrift);
+    if (!found.is_known) return draft.hold_as_before(kPolicyContentDrift);
     if (!es::drift_of(item, found, *view.fresh()).empty()) drifted.push_back(model::title_of(item));
   }
   if (drifted.empty()) return;
@@ -108,7 +107,7 @@ void reconcile_policies(const View& view, Draft& draft) {
   if (!has_policies(view.cluster(), view.input().tenant)) return;
   // What an answer has overtaken would be put right twice; what was a breach is one until the cluster is seen again.
   if (!sees_all_answers(view)) {
-    hold_as_before(view, draft, "policy_");
+    draft.hold_as_before("policy_");
     return draft.check_soon();
   }
   const model::Policies* policies = effective_policies(view.cluster(), view.input().tenant);

@@ -226,7 +226,7 @@ void keep_lifecycle(const View& view, Draft& draft) {
     }
     return withdraw_unwanted(view, draft);
   }
-  if (seen.asked.uses_in.empty() && seen.why_no_uses.empty()) return hold_as_before(view, draft, kPolicyLifecycle);
+  if (seen.asked.uses_in.empty() && seen.why_no_uses.empty()) return draft.hold_as_before(kPolicyLifecycle);
   std::string why;
   if (seen.why_no_uses.empty()) {
     carry_out(view, draft, why);

@@ -129,7 +129,7 @@ void keep_node_files(const View& view, Draft& draft) {
   if (state::outcome_of_reload(cluster)) return;
   draft.check_soon();
   const auto parcels = is_asking || !sees_all_answers(view) ? std::nullopt : es::parcels_in(cluster, *view.fresh());
-  if (!parcels) return hold_as_before(view, draft, state::kPolicyNodeFiles);
+  if (!parcels) return draft.hold_as_before(state::kPolicyNodeFiles);
   const state::PolicyRun* run = last_run(cluster, state::kPolicyNodeFiles);
   if (run != nullptr && run->subject() == std::to_string(cluster.files_seq()))
     return end_reload(view, draft, *run, *parcels);

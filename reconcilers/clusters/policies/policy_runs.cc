@@ -20,12 +20,4 @@ void finish_run(Draft& draft, const state::PolicyRun& run, std::string failure) 
   draft.act(action::kFinishPolicyRun, std::move(event));
 }
 
-void hold_as_before(const View& view, Draft& draft, std::string_view rule) {
-  for (const state::Hold& hold : view.cluster().holds()) {
-    if (!hold.rule().starts_with(rule)) continue;
-    draft.hold(hold.rule(), hold.node(), {hold.why(), {hold.basis().begin(), hold.basis().end()}},
-               view.now() + std::chrono::minutes{1});
-  }
-}
-
 }  // namespace esaas::reconcile

@@ -14,7 +14,4 @@ const state::PolicyRun* last_run(const state::Cluster& cluster, std::string_view
 /// Ends it; an empty `failure`: it went well.
 void finish_run(Draft& draft, const state::PolicyRun& run, std::string failure);
 
-/// Says the holds again whose rules begin so: what was amiss still is, until the cluster is seen again.
-void hold_as_before(const View& view, Draft& draft, std::string_view rule);
-
 }  // namespace esaas::reconcile
