@@ -181,7 +181,8 @@ inline constexpr char kRecoveryGuardIsRefused[] = "recovery_guard_is_refused";
 /// wait likewise for a first node that has run. A node that was stopped by a Mesos drain or a scale-in is also held
 /// until the nodes that stopped after it are back: bring back their agents, or give those nodes up with `esaas cluster
 /// node-lost`. After a drain it also waits for an answer, if the other masters should suffice for one. Restart a master
-/// that hangs with `esaas cluster restart --node`.
+/// that hangs with `esaas cluster restart --node`. In a cold start, a new data node starts after the others have
+/// joined.
 inline constexpr char kWaitsForNewestCopy[] = "waits_for_newest_copy";
 /// Can be overridden. Before a suspend, a deferred delete or a full restart, a cluster with replicas or an async
 /// translog is made read-only, so that all copies have the last writes on disk. The same applies before a node with the

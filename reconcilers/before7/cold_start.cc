@@ -3,15 +3,12 @@
 #include <algorithm>
 #include <utility>
 
+#include "reconcilers/before7/launch/added_node.h"
+
 namespace esaas::reconcile {
 namespace {
 
 using state::Node;
-
-bool may_join_with_data(const View& view, const Node& node) {
-  return view.holds_data(node) && node.drain() != state::DRAIN_STATUS_FINISHED &&
-         (has_place(node) || node.has_kept_volume());
-}
 
 /// A node forgets a master that fails, and then has only the addresses of its launch. No restart helps while the master
 /// waits for another node too.
@@ -58,7 +55,8 @@ bool awaits_lost_data_nodes(const View& view, const Node& node) {
 }
 
 bool seeks_lost_masters(const View& view, const Node& node) {
-  if (!view.is_not_recovered() || view.is_master_eligible(node)) return false;
+  if (!view.is_not_recovered() || view.is_master_eligible(node) || view.has_joined_unrecovered_master(node))
+    return false;
   // The master only counts, so a node that it does not wait for would end its wait early.
   if (!node.ever_joined() || !may_join_with_data(view, node)) return false;
   const bool has_outlived = has_outlived_its_masters(view, node);

@@ -171,10 +171,11 @@ struct Observation {
   /// to see what came after a moment may compare with it. (The moment of the answer would not do:
   /// an answer can be on its way for long.)
   Time observed_at;
-  model::Health health;           ///< UNKNOWN when it did not answer; then all below is empty
-  bool has_no_master = false;     ///< it did not answer because its nodes, which do, have elected none
-  bool is_not_recovered = false;  ///< or because its master has not read the cluster state from disk yet
-  std::string master;             ///< name of the elected master
+  model::Health health;        ///< UNKNOWN when it did not answer; then all below is empty
+  bool has_no_master = false;  ///< it did not answer because its nodes, which do, have elected none
+  /// It did not answer because its master has not read the cluster state from disk yet: the nodes that have joined it.
+  std::optional<std::vector<std::string>> unrecovered_members;
+  std::string master;  ///< name of the elected master
   std::vector<std::string> nodes;
   /// Elasticsearch's own id of each member's present start, by name: another one after each.
   std::map<std::string, std::string, std::less<>> starts;

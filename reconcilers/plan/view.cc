@@ -31,7 +31,12 @@ bool View::is_long_unavailable() const {
 }
 
 bool View::has_no_master() const { return is_long_unavailable() && input_.observation->has_no_master; }
-bool View::is_not_recovered() const { return is_long_unavailable() && input_.observation->is_not_recovered; }
+bool View::is_not_recovered() const { return is_long_unavailable() && input_.observation->unrecovered_members; }
+
+bool View::has_joined_unrecovered_master(const state::Node& node) const {
+  return is_not_recovered() && node.task().state() == model::TASK_STATE_RUNNING &&
+         std::ranges::contains(*input_.observation->unrecovered_members, node.name());
+}
 
 bool View::is_known_and_not_red() const { return fresh_ != nullptr && !is_red_; }
 

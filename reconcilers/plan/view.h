@@ -55,6 +55,7 @@ class View {
   [[nodiscard]] bool has_no_master() const;
   /// The same for a master that waits for nodes before it recovers the cluster state.
   [[nodiscard]] bool is_not_recovered() const;
+  [[nodiscard]] bool has_joined_unrecovered_master(const state::Node& node) const;
   /// It answers, and every primary is active.
   [[nodiscard]] bool is_known_and_not_red() const;
 

@@ -32,7 +32,7 @@ void read_progress_and_clients(std::string_view body) {
 void read_state_in_parts(std::string_view body) {
   namespace es = esaas::es;
   static_cast<void>(es::parse_state_version(body, "search").has_value());
-  static_cast<void>(es::parse_is_not_recovered(body, "search").has_value());
+  static_cast<void>(es::parse_unrecovered_members(body, "search").has_value());
   const esaas::Result<es::RequestAnswer> answer = es::RequestAnswer{200, std::string(body)};
   auto parts = es::StateParts::join([&](std::string_view) { return &answer; });
   if (!parts) return;

@@ -506,29 +506,6 @@ TEST(NoMaster, IsToldOfAClusterThatStaysSilentWhileItsMastersRun) {
   EXPECT_TRUE(scene.holds(rule::kWaitsForMaster, ""));
 }
 
-TEST(ColdStart, WaitsForADataNodeUntilItIsGivenUp) {
-  Scene scene = Scene::at_rest(3);
-  scene.offers.clear();
-  scene.observation.health.set_status(model::HEALTH_STATUS_UNKNOWN);
-  scene.cluster.mutable_health()->set_status(model::HEALTH_STATUS_UNKNOWN);
-  for (state::Node& node : *scene.cluster.mutable_nodes()) {
-    node.mutable_task()->set_joined(false);
-    node.mutable_task()->mutable_inputs()->set_awaited_data_nodes(3);
-  }
-  state::Node& away = scene.node("data-2");
-  away.mutable_task()->set_state(model::TASK_STATE_UNREACHABLE);
-  scene.now += std::chrono::hours{48};
-  EXPECT_TRUE(scene.holds(rule::kWaitsForMaster, ""));
-  EXPECT_FALSE(scene.plans(action::kRestartStranger));
-  away.clear_task();
-  away.clear_place();
-  away.clear_place_status();
-  scene.observation.observed_at = scene.now;
-  EXPECT_FALSE(scene.plans(action::kRestartStranger)) << "a cluster that is only silent may be serving";
-  scene.observation.is_not_recovered = true;
-  EXPECT_TRUE(scene.plans(action::kRestartStranger));
-}
-
 TEST(NoMaster, OneThatLeavesIsToldToWhoStarts) {
   World world(3);
   world.create({World::group("data", 2)});

@@ -150,7 +150,8 @@ Observation ElasticsearchLink::ask_nodes(const loop::ClusterAddress& address) {
     const auto answered = elasticsearch_.request(host, port, {"GET", es::kStatePath, {}});
     if (!answered) continue;
     if (std::exchange(is_first, false)) unknown.has_no_master = answered->status == 503;
-    unknown.is_not_recovered |= es::parse_is_not_recovered(answered->body, address.cluster).value_or(false);
+    if (!unknown.unrecovered_members)
+      unknown.unrecovered_members = es::parse_unrecovered_members(answered->body, address.cluster);
   }
   return unknown;
 }

@@ -448,10 +448,15 @@ Result<bool> parse_has_no_master(std::string_view body, std::string_view cluster
   return master == nullptr || master->is_null();
 }
 
-Result<bool> parse_is_not_recovered(std::string_view body, std::string_view cluster) {
-  ESAAS_TRY(const json::value answer, parse_object(body));
-  ESAAS_CHECK(check_name(answer.get_object(), cluster));
-  return is_not_recovered(answer.get_object());
+std::optional<std::vector<std::string>> parse_unrecovered_members(std::string_view body, std::string_view cluster) {
+  const auto answer = parse_object(body);
+  if (!answer || !check_name(answer->get_object(), cluster) || !is_not_recovered(answer->get_object()))
+    return std::nullopt;
+  const auto names = parse_nodes(answer->get_object());
+  if (!names) return std::nullopt;
+  std::vector<std::string> members;
+  for (const auto& [id, name] : *names) members.emplace_back(name);
+  return members;
 }
 
 Result<void> parse_cluster_state(std::string_view body, std::string_view cluster, reconcile::Observation& observation) {

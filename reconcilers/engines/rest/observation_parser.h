@@ -52,8 +52,8 @@ Result<model::Health> parse_health(std::string_view body, std::string_view clust
 
 /// The body of kLocalMasterPath: whether the node knows of no master.
 Result<bool> parse_has_no_master(std::string_view body, std::string_view cluster);
-/// A cluster state with its blocks: whether the master has yet to read it from disk.
-Result<bool> parse_is_not_recovered(std::string_view body, std::string_view cluster);
+/// The members in a cluster state that its master has yet to read from disk. Nothing for any other body.
+std::optional<std::vector<std::string>> parse_unrecovered_members(std::string_view body, std::string_view cluster);
 
 /// The body of kStatePath: master, nodes, shards, indices, votes and repositories. kUnavailable while the cluster
 /// has no master or has not yet read its state from disk: then it shows no shards, which must not

@@ -7,6 +7,7 @@
 #include "core/model/engine.h"
 #include "core/model/task_state.h"
 #include "core/state/launch_inputs.h"
+#include "reconcilers/before7/launch/added_node.h"
 #include "reconcilers/before7/launch/drained_return.h"
 #include "reconcilers/before7/launch/quorum_check.h"
 #include "reconcilers/plan/facts/certificates.h"
@@ -158,6 +159,11 @@ std::optional<Refusal> newer_copies_are_back(const View& view, const LaunchSubje
     return Refusal{"Node " + first->name() + " on " + first->place().hostname() +
                        " has run and may have documents, and new masters would form an empty cluster without it." +
                        how_to_give_up(view, first->name()),
+                   {}};
+  }
+  if (const Node* awaited = find_awaited_node(view, node)) {
+    return Refusal{"Node " + awaited->name() + " may have the newest writes, so it joins before a new node starts." +
+                       how_to_give_up(view, awaited->name()),
                    {}};
   }
   const Node* newer = gate::find_newer_node(view.cluster(), view.evidence(), node, view.now());

@@ -62,10 +62,10 @@ class ClusterPoll {
 
   [[nodiscard]] const Race& race() const { return race_; }
 
-  [[nodiscard]] bool is_not_recovered() const {
+  [[nodiscard]] std::optional<std::vector<std::string>> unrecovered_members() const {
     const auto routing = parts_.find(kRoutingPath);
-    if (routing == parts_.end() || !routing->second->result || !race_.winner) return false;
-    return parse_is_not_recovered(body_of(*routing->second->result).value_or(""), cluster_).value_or(false);
+    if (routing == parts_.end() || !routing->second->result || !race_.winner) return std::nullopt;
+    return parse_unrecovered_members(body_of(*routing->second->result).value_or(""), cluster_);
   }
 
  private:
@@ -199,7 +199,7 @@ asio::awaitable<Observation> poll_cluster(NodeCalls calls, std::shared_ptr<Clust
     unknown.why_unknown = abridged(to_valid_utf8(error.detail), 300);
     unknown.timed_out = error.code == ErrorCode::kDeadlineExceeded;
     if (error.code == ErrorCode::kResourceExhausted) unknown.excess = error.detail;
-    unknown.is_not_recovered |= poll.is_not_recovered();
+    if (!unknown.unrecovered_members) unknown.unrecovered_members = poll.unrecovered_members();
     if (!race.winner && race.responder) unknown.has_no_master = co_await knows_no_master(calls, *race.responder);
     // Other nodes would be as slow, and would send as much.
     if (!race.winner || unknown.timed_out || !unknown.excess.empty()) break;

@@ -169,9 +169,9 @@ TEST_F(ElasticsearchClient, TellsAMasterThatWaitsForNodesFromSilence) {
   });
   const Observation seen = observe({waiting.endpoint()});
   EXPECT_EQ(seen.health.status(), model::HEALTH_STATUS_UNKNOWN);
-  EXPECT_TRUE(seen.is_not_recovered);
+  EXPECT_EQ(seen.unrecovered_members, std::vector<std::string>{"data-2"});
   FakeNode refusing(context, [](const std::string&, const std::string&) { return FakeNode::http(503, "{}"); });
-  EXPECT_FALSE(observe({refusing.endpoint()}).is_not_recovered);
+  EXPECT_FALSE(observe({refusing.endpoint()}).unrecovered_members);
 }
 
 TEST_F(ElasticsearchClient, AnotherClusterOnThePortIsNoAnswer) {
