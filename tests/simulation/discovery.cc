@@ -49,6 +49,14 @@ bool has_quorum(const Component& component, const std::set<std::string>& voting)
       component, [&](const ElasticsearchProcess* process) { return may_lead(*process, component, voting); });
 }
 
+/// A node of 2.x removes a failed master from its cluster state, and then finds it only among its seed hosts.
+void forget_master(const ElectedCluster& cluster, const Component& component) {
+  const std::string& address = cluster.members().at(cluster.master()).transport_address;
+  for (ElasticsearchProcess* process : component) {
+    if (process->launch.version.major == 2) process->last_masters.erase(address);
+  }
+}
+
 }  // namespace
 
 bool ModelElasticsearch::reaches(const ElasticsearchProcess& from, const ElasticsearchProcess& to) const {
@@ -128,6 +136,7 @@ void ModelElasticsearch::drop_unreachable(const std::string& cluster, const std:
     for (const auto& [id, member] : one->members()) {
       if (home == nullptr || find(*home, id) == nullptr) gone.push_back(id);
     }
+    if (home != nullptr && std::ranges::contains(gone, one->master())) forget_master(*one, *home);
     if (home == nullptr || !std::get<0>(rank(*home))) one->lose_master();
     for (const std::string& id : gone) one->remove(id);
     if (!gone.empty()) tell_members(*one);
