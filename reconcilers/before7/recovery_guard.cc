@@ -101,10 +101,10 @@ CopiesByIndex copies_by_index(const View& view) {
   return indices;
 }
 
-/// Of a single copy there is none that could be older.
+/// An index without replicas too: a move may have left an older copy behind.
 bool may_be_guarded(const View& view, const IndexInfo& index, const CopiesByIndex& indices) {
   const std::string_view by_default = default_of(view.cluster());
-  if (by_default == kFull || index.replicas == 0 || guard::count_data_nodes(view) < 2) return false;
+  if (by_default == kFull || guard::count_data_nodes(view) < 2) return false;
   if (!index.open) return is_free(index, by_default);
   if (!is_free(index, by_default) && index.initial_shards != kAllCopies) return false;
   const auto copies = indices.find(index.name);
@@ -391,7 +391,7 @@ std::vector<std::string> whole_and_unguarded(const View& view) {
   const IndexNames read_only = read_only_indices(view);
   std::vector<std::string> names;
   for (const IndexInfo& index : view.fresh()->indices) {
-    if (!index.open || is_ours(index) || read_only.contains(index.name)) continue;
+    if (!index.open || index.replicas == 0 || is_ours(index) || read_only.contains(index.name)) continue;
     if (may_be_guarded(view, index, indices) && indices.at(index.name).all_started) names.push_back(index.name);
   }
   return names;

@@ -8,10 +8,10 @@
 // it lacks a primary and every data node is a member, it gets "all" until it has one: the engine then promotes the
 // newest copy. "all" alone would not do, because it also counts stale copies that moves have left behind.
 //
-// Before a data node stops, all replicated indices are guarded. While one is away or leaves, and before all stop, so is
-// each index of which some volume may have a stale copy. Before all stop, the others get "all". The guard is removed
-// once all copies are started, or one on every data node, and no further node follows at once. 5.x honours it too, at
-// its first start after an upgrade.
+// Before a data node stops, all indices are guarded. While one is away or leaves, and before all stop, so is each
+// replicated index of which some volume may have a stale copy. Before all stop, the other replicated ones get "all".
+// The guard is removed once all copies are started, or one on every data node, and no further node follows at once.
+// 5.x honours it too, at its first start after an upgrade.
 //
 // The owner may change indices between the last answer and the stop. So closed indices are guarded too, and the stop
 // follows the hold on allocation, under which a new index gets no replica. That hold keeps the copies of any node that

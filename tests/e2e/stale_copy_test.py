@@ -43,19 +43,32 @@ class StaleCopy(ClusterStory):
         os.kill(pid, signal.SIGSTOP)
         return pid
 
-    def create_with_a_third_copy(self):
+    def create_with_a_leftover_copy(self, index, replicas):
         """An open scroll keeps a node from deleting the copy that moves away from it, and the engine counts that one too."""
-        ask(self.known[0], "/early", {"settings": {"number_of_shards": 1, "number_of_replicas": 1}}, "PUT")
-        ask(self.known[0], "/_cluster/health/early?wait_for_status=green&timeout=60s", timeout=70)
-        ask(self.known[0], "/early/note/0?refresh=true", {"n": 0}, "PUT")
-        ask(self.known[0], "/early/_search?scroll=10m&preference=_primary")
-        (first,) = (copy["node"] for copy in ask(self.known[0], "/_cat/shards/early?format=json") if copy["prirep"] == "p")
-        ask(self.known[0], "/early/_settings", {"index.routing.allocation.exclude._name": first}, "PUT")
+        ask(self.known[0], f"/{index}", {"settings": {"number_of_shards": 1, "number_of_replicas": replicas}}, "PUT")
+        ask(self.known[0], f"/_cluster/health/{index}?wait_for_status=green&timeout=60s", timeout=70)
+        ask(self.known[0], f"/{index}/note/0?refresh=true", {"n": 0}, "PUT")
+        ask(self.known[0], f"/{index}/_search?scroll=10m&preference=_primary")
+        (first,) = (copy["node"] for copy in ask(self.known[0], f"/_cat/shards/{index}?format=json") if copy["prirep"] == "p")
+        ask(self.known[0], f"/{index}/_settings", {"index.routing.allocation.exclude._name": first}, "PUT")
         self.esaas.wait("the copy has moved", lambda: all(
-            copy["state"] == "STARTED" and copy["node"] != first for copy in ask(self.known[0], "/_cat/shards/early?format=json")))
+            copy["state"] == "STARTED" and copy["node"] != first for copy in ask(self.known[0], f"/_cat/shards/{index}?format=json")))
+
+    def restart_the_only_copy(self):
+        """An index without replicas has an older copy too, if a move has left one."""
+        self.create_with_a_leftover_copy("alone", replicas=0)
+        ask(self.known[0], "/alone/note/1", {"n": 1}, "PUT")
+        (holder,) = (copy["node"] for copy in ask(self.known[0], "/_cat/shards/alone?format=json"))
+        self.wait_whole(3, "after the move")
+        ask(self.known[0], "/_search/scroll/_all", method="DELETE")
+        self.do("restart", "--node", holder)
+        self.wait_whole(3, "after the restart of the only copy")
+        self.learn_addresses()
+        assert ask(self.known[0], "/alone/_mget", {"ids": ["1"]})["docs"][0]["found"], "the older copy became the primary"
+        ask(self.known[0], "/alone", method="DELETE", timeout=30)
 
     def crash_the_primary_while_the_replica_returns(self, planned):
-        self.create_with_a_third_copy()
+        self.create_with_a_leftover_copy("early", replicas=1)
         holders = {copy["prirep"]: copy["node"] for copy in ask(self.known[0], "/_cat/shards/early?format=json")}
         (third,) = (f"{node['place']['hostname']}:{node['place']['http_port']}" for name, node in self.esaas.nodes(self.name).items()
                     if name not in holders.values())
@@ -126,6 +139,7 @@ def main():
         esaas.start()
         story = StaleCopy(esaas, "search")
         story.create_three()
+        story.restart_the_only_copy()
         story.open_during_a_restart()
         for planned in (True, False):
             story.crash_the_primary_while_the_replica_returns(planned)

@@ -324,11 +324,11 @@ TEST(RecoveryGuard, IsSetOnEveryIndexSinceTheHoldOnAllocationAffectsAll) {
   EXPECT_THAT(asked(scene), ElementsAre("/books,logs,elsewhere/_settings +9999"));
 }
 
-TEST(RecoveryGuard, IsSetWhereACopyIsMissingButNotWithoutReplicas) {
+TEST(RecoveryGuard, IsSetWhereACopyIsMissingAndWithoutReplicas) {
   Scene scene = in_step();
   add_index(scene, "alone", {"data-0"});
   scene.observation.shards[1].state = ShardState::kInitializing;
-  EXPECT_THAT(asked(scene), ElementsAre("/books/_settings +9999"));
+  EXPECT_THAT(asked(scene), ElementsAre("/books,alone/_settings +9999"));
 }
 
 TEST(RecoveryGuard, LeavesAloneWhatIsSomebodyElses) {
