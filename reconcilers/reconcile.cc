@@ -12,6 +12,7 @@
 #include "reconcilers/before7/abandoned_shards.h"
 #include "reconcilers/before7/first_commit.h"
 #include "reconcilers/before7/forced_moves.h"
+#include "reconcilers/before7/leftover_copies.h"
 #include "reconcilers/before7/minimum_master_nodes.h"
 #include "reconcilers/before7/recovery_guard.h"
 #include "reconcilers/before7/write_quorum.h"
@@ -156,6 +157,7 @@ void reconcile_running(const View& view, Draft& draft) {
   reconcile_stale_receipts(view, draft);
   reconcile_grants(view, draft);
   reconcile_kept(view, draft);
+  reconcile_leftover_copies(view, draft);
 }
 
 void reconcile_suspended(const View& view, Draft& draft) {
