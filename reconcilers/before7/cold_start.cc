@@ -57,8 +57,8 @@ bool awaits_lost_data_nodes(const View& view, const Node& node) {
 bool seeks_lost_masters(const View& view, const Node& node) {
   if (!view.is_not_recovered() || view.is_master_eligible(node) || view.has_joined_unrecovered_master(node))
     return false;
-  // The master only counts, so a node that it does not wait for would end its wait early.
-  if (!node.ever_joined() || !may_join_with_data(view, node)) return false;
+  // The master only counts, so a data node that it does not wait for would end its wait early.
+  if (view.holds_data(node) && !(node.ever_joined() && may_join_with_data(view, node))) return false;
   const bool has_outlived = has_outlived_its_masters(view, node);
   return std::ranges::any_of(view.cluster().nodes(), [&](const Node& master) {
     const bool is_successor = view.cluster().has_metadata_lost_seq() && !master.lost_volume_id().empty();

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <ranges>
 
 #include "tests/simulation/model_elasticsearch.h"
 #include "tests/simulation/voting_configuration.h"
@@ -50,9 +51,9 @@ bool has_quorum(const Component& component, const std::set<std::string>& voting)
 }
 
 /// A node of 2.x removes a failed master from its cluster state, and then finds it only among its seed hosts.
-void forget_master(const ElectedCluster& cluster, const Component& component) {
+void forget_master(const ElectedCluster& cluster, const std::vector<Component>& components) {
   const std::string& address = cluster.members().at(cluster.master()).transport_address;
-  for (ElasticsearchProcess* process : component) {
+  for (ElasticsearchProcess* process : components | std::views::join) {
     if (process->launch.version.major == 2) process->last_masters.erase(address);
   }
 }
@@ -136,7 +137,7 @@ void ModelElasticsearch::drop_unreachable(const std::string& cluster, const std:
     for (const auto& [id, member] : one->members()) {
       if (home == nullptr || find(*home, id) == nullptr) gone.push_back(id);
     }
-    if (home != nullptr && std::ranges::contains(gone, one->master())) forget_master(*one, *home);
+    if (std::ranges::contains(gone, one->master())) forget_master(*one, components);
     if (home == nullptr || !std::get<0>(rank(*home))) one->lose_master();
     for (const std::string& id : gone) one->remove(id);
     if (!gone.empty()) tell_members(*one);

@@ -7,6 +7,7 @@
 #include "core/commands/second_chance.h"
 #include "core/definition/outcome.h"
 #include "core/events/event.pb.h"
+#include "core/model/capabilities.h"
 #include "core/model/resources.h"
 #include "core/state/companions.h"
 #include "core/state/kept.h"
@@ -41,6 +42,25 @@ bool is_named_for_restart(const state::Cluster& cluster, const state::Node& node
 bool is_resized_in_place(const state::Cluster& cluster, const model::NodeGroup& group, const state::Node& node) {
   if (state::is_elsewhere(cluster, node) || model::equal(node.resources(), group.resources())) return false;
   return !quorum_needs_each_node(cluster, group) && (!state::has_place(node) || may_grow(node, group.resources()));
+}
+
+/// Nodes of 2.x that were started before their only master was placed lose it when it stops (before7/cold_start.h).
+void add_nodes_that_lose_their_master(const state::Cluster& cluster, Course& course) {
+  if (!can::kPromoteStaleCopies.contains(cluster.spec().version())) return;
+  const auto is_master = [&](const state::Node& node) {
+    const model::NodeGroup* group = state::find_group(cluster.spec(), node.group());
+    return group != nullptr && state::is_master_eligible(*group);
+  };
+  if (std::ranges::count_if(cluster.nodes(), is_master) != 1) return;
+  const state::Node& master = *std::ranges::find_if(cluster.nodes(), is_master);
+  if (!std::ranges::contains(course.restarted, &master, &Course::Member::node)) return;
+  for (const state::Node& node : cluster.nodes()) {
+    const model::NodeGroup* group = state::find_group(cluster.spec(), node.group());
+    if (group == nullptr || state::is_companion(*group) || !state::may_run(node)) continue;
+    if (node.task().launch_seq() < master.place_seq() &&
+        !std::ranges::contains(course.restarted, &node, &Course::Member::node))
+      course.restarted.push_back({&node, group});
+  }
 }
 
 }  // namespace
@@ -171,6 +191,7 @@ Course course_of(const state::Cluster& before, const state::Cluster& after, cons
     }
     course.added += count - kept;
   }
+  add_nodes_that_lose_their_master(after, course);
   return course;
 }
 

@@ -5,6 +5,7 @@
 #include "core/model/capabilities.h"
 #include "core/state/addresses.h"
 #include "core/state/fleet_state.h"
+#include "core/state/launch_inputs.h"
 #include "reconcilers/before7/write_stop.h"
 #include "reconcilers/fleet/preview/write_block.h"
 #include "reconcilers/plan/requests/index_patterns.h"
@@ -110,6 +111,13 @@ bool changes_address(const state::Cluster& before, const state::Cluster& after, 
   };
   const bool stops = before.phase() == state::CLUSTER_PHASE_RUNNING && after.phase() == state::CLUSTER_PHASE_SUSPENDED;
   if (stops && !has_proxies && wanted_nodes(before, only_coordinates) > 0) return true;
+  // So it does when it is restarted only to find its master again.
+  const auto loses_master = [&](const Course::Member& one) {
+    return only_coordinates(*one.group) && state::runs_as_wanted(after, *one.node);
+  };
+  if (!has_proxies && has_one_that(course.restarted, state::is_master_eligible) &&
+      std::ranges::any_of(course.restarted, loses_master))
+    return true;
   if (before.has_addresses() && state::serves_tls(before) != state::serves_tls(after)) return true;
   return before.spec().security() != after.spec().security() || has_one_that(course.replaced, is_used) ||
          has_one_that(course.removed, is_used);
