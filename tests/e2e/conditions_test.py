@@ -47,7 +47,7 @@ class Conditions(ClusterStory):
 
 
 def main():
-    with contextlib.closing(Installation(sys.argv[1], "127.0.237.11", agents=1)) as esaas:
+    with contextlib.closing(Installation(sys.argv[1], "127.0.238.11", agents=1)) as esaas:
         esaas.start()
         esaas.run("tenant", "create", "shop")
         story = Conditions(esaas, "search", "data").create_of(esaas.version, 1)

@@ -20,7 +20,7 @@ import time
 from pathlib import Path
 
 from ha_controller import Controller, toml
-from installation import TOP, elasticsearch_archive, fetched_tool, free_port, java_home, skip
+from installation import TOP, claim_addresses, elasticsearch_archive, fetched_tool, free_port, java_home, skip
 from mesos_relay import MesosRelay
 
 sys.path[:0] = [str(TOP / "tests/lab/kafka"), str(TOP / "tests/lab/mesos")]
@@ -129,13 +129,15 @@ class Lab:
 
 
 class LoopbackLab(Lab):
-    """Needs no root: all on loopback, with `esaas embedded-mesos`. Two at once need different `first_agent_address`es."""
+    """Needs no root: all on loopback, with `esaas embedded-mesos`."""
 
     def __init__(self, binary, first_agent_address, controllers=2, brokers=1, agents=3, **options):
         super().__init__(binary, controllers, brokers, agents, **options)
         self.first_agent_address = first_agent_address
 
     def _start(self, controllers, brokers, agents):
+        if self.catalogue:  # without an engine, no task listens
+            claim_addresses(self.first_agent_address, agents)
         self.master = f"127.0.0.1:{free_port()}"
         with open(self.root / "mesos.log", "ab") as log:
             mesos = subprocess.Popen([self.binary, "embedded-mesos", "--work-dir", self.root / "mesos", "--listen", self.master,

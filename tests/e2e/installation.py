@@ -21,7 +21,7 @@ import engines
 from slow_answers import SlowAnswers
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "support"))
-from ports import free_port  # noqa: E402
+from ports import claim_addresses, free_port  # noqa: E402
 
 TOP = Path(__file__).resolve().parents[2]
 SKIPPED = 77
@@ -99,6 +99,8 @@ class Installation:
             which = f'embedded = false\nmaster = "http://{master}"'
             details = ""
         else:
+            if first_agent_address:
+                claim_addresses(first_agent_address, agents)
             which = "embedded = true"
             details = f"""[mesos.embedded_mesos]
 port = 0

@@ -1,4 +1,4 @@
-"""Tests that run beside each other are never given the same port, though nothing listens on it yet."""
+"""Tests that run beside each other are never given the same port or address, though nothing listens on it yet."""
 
 import subprocess
 import sys
@@ -8,7 +8,7 @@ from unittest import mock
 
 SUPPORT = Path(__file__).resolve().parents[1] / "support"
 sys.path.insert(0, str(SUPPORT))
-from ports import free_port  # noqa: E402
+from ports import claim_addresses, free_port  # noqa: E402
 
 DRAWS_THE_SAME = """
 import sys, random, ports
@@ -28,6 +28,29 @@ class FreePort(unittest.TestCase):
         first = free_port()
         other = subprocess.run([sys.executable, "-B", "-c", DRAWS_THE_SAME, str(first)], cwd=SUPPORT, capture_output=True, check=True)
         self.assertNotEqual(int(other.stdout), first)
+
+
+class ClaimAddresses(unittest.TestCase):
+    def start_claiming(self, first, count):
+        program = f"import ports; ports.claim_addresses('{first}', {count}); print('claimed', flush=True); input()"
+        other = self.enterContext(
+            subprocess.Popen([sys.executable, "-B", "-c", program], cwd=SUPPORT, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True))
+        self.addCleanup(other.kill)
+        return other
+
+    def test_a_test_waits_for_the_one_whose_range_overlaps(self):
+        first = self.start_claiming("127.0.254.11", 3)
+        self.assertEqual(first.stdout.readline(), "claimed\n")
+        second = self.start_claiming("127.0.254.13", 2)
+        self.assertEqual(second.stdout.readline(), "waiting for the test that has 127.0.254.13\n")
+        first.kill()
+        self.assertEqual(second.stdout.readline(), "claimed\n")
+
+    def test_a_test_does_not_wait_for_itself_or_a_neighbour(self):
+        claim_addresses("127.0.254.21", 2)
+        with mock.patch("time.sleep", side_effect=AssertionError("it waits")):
+            claim_addresses("127.0.254.21", 3)
+        self.assertEqual(self.start_claiming("127.0.254.24", 1).stdout.readline(), "claimed\n")
 
 
 if __name__ == "__main__":

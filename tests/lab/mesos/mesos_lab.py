@@ -24,7 +24,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "support"))
-from ports import free_port  # noqa: E402
+from ports import claim_addresses, free_port  # noqa: E402
 
 TOP = Path(__file__).resolve().parents[3]
 
@@ -205,6 +205,8 @@ class MesosLab:
 
     def _add(self, spec):
         number = len(self.agents)
+        if not self.machines:
+            claim_addresses(self._address_of(number))
         self.agents.append(self._agent(number, self._address_of(number), spec, self._agent_flags))
         return self.agents[-1]
 
