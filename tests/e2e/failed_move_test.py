@@ -25,10 +25,7 @@ def has_given_up(cluster):
 
 def was_asked_again(cluster):
     why = cluster.show("why", "cluster")
-    unanswered = [line for line in why.splitlines() if "waiting for the answer" in line]
-    # Before 2.4 the controller also asks for the move itself, and both requests fall due together.
-    moves = sum("/_cluster/reroute?explain=true" in line for line in unanswered)
-    assert moves <= 1 and len(unanswered) - moves <= 1, why
+    assert why.count("waiting for the answer") <= 1, why
     return "Elasticsearch did what was asked (policy_retry_failed_shards)" in why
 
 
