@@ -3,7 +3,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <chrono>
 #include <map>
 #include <ranges>
 #include <string>
@@ -22,7 +21,6 @@
 namespace esaas::reconcile {
 namespace {
 
-constexpr Duration kFirstTryAfter = std::chrono::minutes{1};
 /// The engine does not throttle explicit moves. This is its default for its own.
 constexpr std::size_t kCopiesAtOnce = 2;
 constexpr std::size_t kTargetsMax = 250;
@@ -45,6 +43,13 @@ std::vector<const state::Node*> draining_nodes(const View& view) {
     if (node != nullptr && node->removing() && copies_to_move(view, *node) > 0) nodes.push_back(node);
   }
   return nodes;
+}
+
+/// The retry of failed shards may start moves of its own, which only a later observation shows.
+bool sees_effect_of_retry(const View& view, Time waits_since) {
+  const auto* retry = find_request(view.cluster(), {}, state::kReroute);
+  return retry != nullptr && retry->answered() && from_us(retry->intended_at_us()) >= waits_since &&
+         view.fresh()->observed_at > from_us(retry->answered_at_us());
 }
 
 bool is_under_way(const ShardCopy& copy) {
@@ -86,8 +91,7 @@ void reconcile_forced_moves(const View& view, Draft& draft) {
   if (view.fresh() == nullptr || !master_needs_moves(view)) return;
   const auto draining = draining_nodes(view);
   if (draining.empty()) return;
-  const Duration waited = draft.wait(Timer::SHARD_COPIES);
-  if (waited < kFirstTryAfter) return draft.check_at(view.now() + kFirstTryAfter - waited);
+  if (!sees_effect_of_retry(view, view.now() - draft.wait(Timer::SHARD_COPIES))) return draft.check_soon();
   if (std::ranges::any_of(view.fresh()->shards, is_under_way)) return;
   const Batch batch = next_batch(view, draining);
   if (batch.moves.empty()) return;
