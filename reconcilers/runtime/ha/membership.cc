@@ -198,8 +198,10 @@ bool Membership::should_claim() {
     return others.is_first_able(config_.name, now);
   });
   if (steps_in) {
-    log::warning("claims_without_election",
-                 {{"why", "no controller was chosen in group " + config_.topic + ": does another consumer use it?"}});
+    log::warning(
+        "claims_without_election",
+        {{"why", "no controller has taken over: the chosen one's claim fails, or another consumer uses group " +
+                     config_.topic}});
     vacancy_.first = now;
   }
   return steps_in;
