@@ -11,6 +11,7 @@
 // Pure: the caller says what time it is, carries out the calls and reports updates. Not
 // thread-safe.
 
+#include <algorithm>
 #include <cstddef>
 #include <cstdint>
 #include <map>
@@ -45,6 +46,9 @@ class Reconciliation {
 
   /// Any update about the subject is an answer, whatever its reason: it is the latest state.
   void answered(std::string_view id);
+
+  /// Shortens the present wait: what is unanswered is asked again by then.
+  void ask_again_by(Time moment) { ask_again_ = std::min(ask_again_, moment); }
 
   /// Calls that are due now: repeats for what is unanswered, then the implicit one.
   std::vector<calls::Call> on_time(Time now);

@@ -25,6 +25,7 @@ class MesosQuestions : Part {
   [[nodiscard]] std::optional<Time> next() const;
   void task_answered(const std::string& task_id) { tasks_.answered(task_id); }
   void operation_answered(const std::string& operation_id) { operations_.answered(operation_id); }
+  void ask_for_operations_by(Time moment) { operations_.ask_again_by(moment); }
   void disconnected();
 
  private:

@@ -81,8 +81,12 @@ bool OperationReports::is_unknown_for_now(const wire::OperationStatus& status, T
     unknown_.erase(operation);
     return false;
   }
-  const Time first = unknown_.try_emplace(operation, now).first->second;
-  if (now - first < kUnknownPatience) return true;
+  const Time believed_at = unknown_.try_emplace(operation, now).first->second + kUnknownPatience;
+  if (now < believed_at) {
+    // Each subscription starts the wait again, and a short one would end before the back-off does.
+    questions_.ask_for_operations_by(believed_at);
+    return true;
+  }
   unknown_.erase(operation);
   return false;
 }

@@ -20,6 +20,15 @@ class ReservationsTest : public ControllerFixture {
     agent.set_version("1.11.0");
     return agents;
   }
+  /// The master does not know of the creation of the node's volume.
+  void say_unknown() {
+    Event event;
+    event.set_type(Event::UPDATE_OPERATION_STATUS);
+    auto& status = *event.mutable_update_operation_status()->mutable_status();
+    status.mutable_operation_id()->set_value(search_node().create_operation());
+    status.set_state(wire::OPERATION_UNKNOWN);
+    give(event);
+  }
   /// Its agent becomes unreachable and a person declares it lost, while no other agent has room.
   void lose_the_node() {
     place_search();
@@ -60,15 +69,6 @@ TEST_F(ReservationsTest, AnUnknownReservationIsAskedAboutAgainWhileItsTaskIsOutO
   offer("o1");
   ASSERT_EQ(search_node().place_status(), state::PLACE_STATUS_INTENDED);
   ASSERT_TRUE(search_node().has_task()) << "launched in the same call";
-  const std::string operation = search_node().create_operation();
-  const auto say_unknown = [&] {
-    Event event;
-    event.set_type(Event::UPDATE_OPERATION_STATUS);
-    auto& status = *event.mutable_update_operation_status()->mutable_status();
-    status.mutable_operation_id()->set_value(operation);
-    status.set_state(wire::OPERATION_UNKNOWN);
-    give(event);
-  };
   report(wire::TASK_UNKNOWN);
   settle();
   say_unknown();
@@ -81,6 +81,26 @@ TEST_F(ReservationsTest, AnUnknownReservationIsAskedAboutAgainWhileItsTaskIsOutO
       << "just after an agent came back the master may not know yet";
   now_ += std::chrono::seconds{5};
   say_unknown();
+  EXPECT_EQ(logged(event::Event::kPlaceFailed).size(), 1U);
+}
+
+TEST_F(ReservationsTest, AReservationThatNeverReachedTheMasterFailsFiveSecondsAfterAFailover) {
+  subscribe();
+  ASSERT_TRUE(submit(command::CreateTenant{"shop"}));
+  ASSERT_TRUE(submit(create("search")));
+  offer("o1");
+  restart();
+  ports_.calls.clear();
+  subscribe();
+  report(wire::TASK_GONE);
+  const Time deadline = now_ + std::chrono::seconds{5};
+  for (; now_ <= deadline; now_ += std::chrono::milliseconds{100}) {
+    ASSERT_TRUE(logged(event::Event::kPlaceFailed).empty());
+    settle();
+    const bool is_asked = !ports_.calls_of(Call::RECONCILE_OPERATIONS).empty();
+    ports_.calls.clear();
+    if (is_asked) say_unknown();
+  }
   EXPECT_EQ(logged(event::Event::kPlaceFailed).size(), 1U);
 }
 
