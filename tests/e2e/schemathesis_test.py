@@ -1,12 +1,13 @@
 """schemathesis_test.py ESAAS [EXAMPLES]: requests that schemathesis generates from the served description get no 500, and no response
 that the description does not allow.
 
-Reads go to a running cluster. Changes follow on an installation whose agent is too small for any node, and those of sinks are dry
-runs: a generated URL is never fetched or called.
+Reads go to a running cluster. Changes go to an installation whose agent is too small for any node, and those of sinks are dry
+runs: a generated URL is never fetched or called. Generating requests keeps a core busy, so the two run at the same time.
 """
 
 import subprocess
 import sys
+from concurrent.futures import ThreadPoolExecutor
 
 from installation import Installation, fetched_tool
 
@@ -45,7 +46,9 @@ def run(tools, esaas, examples, is_running, *selection):
         done = subprocess.run([tools / "bin/python", "-c", "from schemathesis.cli import schemathesis; schemathesis()", "run",
                                server + "/v1/openapi.yaml", "--url", server, "--header", "Authorization: Bearer " + token,
                                "--checks", CHECKS, "--phases", "examples,fuzzing", "--max-examples", examples, "--seed", "1",
-                               "--request-timeout", "60", "--suppress-health-check", "all", "--no-shrink", *selection], cwd=esaas.root)
+                               "--request-timeout", "60", "--suppress-health-check", "all", "--no-shrink", *selection], cwd=esaas.root,
+                              stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
+        print(done.stdout, flush=True)
         assert esaas.server.poll() is None, (esaas.root / "esaas.log").read_text()[-2000:]
         assert not esaas.json("sink", "list")
         return done.returncode
@@ -55,9 +58,11 @@ def run(tools, esaas, examples, is_running, *selection):
 
 def main(binary, examples="25"):
     tools = fetched_tool("schemathesis")
-    reads = run(tools, Installation(binary, "127.0.21.15", agents=1), examples, True, "--include-method", "GET")
+    usual = Installation(binary, "127.0.21.15", agents=1)
     small = Installation(binary, "127.0.21.16", agents=1, embedded_settings="mem_mib = 64\n")
-    return run(tools, small, examples, False, "--exclude-method", "GET") or reads
+    with ThreadPoolExecutor() as pool:
+        reads = pool.submit(run, tools, usual, examples, True, "--include-method", "GET")
+        return run(tools, small, examples, False, "--exclude-method", "GET") | reads.result()
 
 
 if __name__ == "__main__":

@@ -30,3 +30,4 @@ endforeach()
 # Made of the API's own description by public generators.
 story(generated_client stories generated_client)
 story(schemathesis faults schemathesis 100)
+set_tests_properties(schemathesis_test PROPERTIES PROCESSORS 2)
