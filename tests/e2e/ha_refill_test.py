@@ -55,16 +55,20 @@ class Refill(HaStory):
 
     # --- the controllers ---
 
-    def await_halt(self, *words, among=None):
-        def is_halted(controller):
+    def await_halted_gauge(self, value, among=None):
+        """Each controller checks the topics on its own schedule, so they change one after the other."""
+        def has_value(controller):
             assert controller.is_running(), controller.end_of_log()
             try:
-                return gauge(controller, "esaas_ha_halted") == 1
+                return gauge(controller, "esaas_ha_halted") == value
             except (*BROKEN, AssertionError):  # it is between two roles
                 return False
 
         for each in among or self.lab.controllers:
-            self.lab.wait(f"{each.name} is halted", lambda controller=each: is_halted(controller))
+            self.lab.wait(f"esaas_ha_halted of {each.name} is {value}", lambda controller=each: has_value(controller))
+
+    def await_halt(self, *words, among=None):
+        self.await_halted_gauge(1, among)
         for each in among or self.lab.controllers:
             answer = self.lab.wait("changes are refused", lambda controller=each: (
                 tried := controller.request("POST", "/v1/tenants", {"name": "never"})).status == 503
@@ -168,6 +172,7 @@ class Refill(HaStory):
         self.lab.kafka.configure(TOPIC, {"retention.ms": 86_400_000, "flush.messages": 77})
         self.await_halt("retention.ms is 86400000")
         self.lab.kafka.configure(TOPIC, {"retention.ms": -1})
+        self.await_halted_gauge(0)
         self.assert_nothing_is_lost()
         self.report("a setting that was corrected by hand needed no refill")
         self.lab.kafka.configure(TOPIC, {"retention.ms": 1})
