@@ -89,6 +89,10 @@ endif()
 # GCC would collect its garbage every 128 MiB, which takes a tenth of its time on a large group.
 add_compile_options($<$<CXX_COMPILER_ID:GNU>:--param=ggc-min-heapsize=1048576>)
 add_compile_definitions(BOOST_ASIO_NO_DEPRECATED BOOST_ALLOW_DEPRECATED_HEADERS)
+# A GCC that was built for a glibc before 2.30, as conda-forge's is, times every wait by the system clock. Setting that clock
+# back would then stop heartbeats and sinks for as long. Debian's glibc has the functions that take the monotonic clock.
+add_compile_definitions(_GLIBCXX_USE_PTHREAD_COND_CLOCKWAIT=1 _GLIBCXX_USE_PTHREAD_MUTEX_CLOCKLOCK=1
+  _GLIBCXX_USE_PTHREAD_RWLOCK_CLOCKLOCK=1)
 
 add_library(esaas_warnings INTERFACE)
 target_compile_options(esaas_warnings INTERFACE -Wall -Wextra -Wconversion -Wshadow

@@ -14,6 +14,7 @@ from datetime import datetime, timezone
 from pathlib import Path
 
 from installation import Installation
+from sinks_test import Receiver
 
 DAY = 86400
 
@@ -90,6 +91,13 @@ class Clocks:
         for name in self.created:
             assert [node["attempt"] for node in self.esaas.nodes(name).values()] == [1], self.esaas.nodes(name)
 
+    def check_sink(self):
+        """A thread that times its wait by the shifted clock would sleep for a day."""
+        hook = Receiver(seed=1)
+        self.esaas.run("sink", "set", "hook", "--webhook", hook.url, "--kind", "tenant_created")
+        self.esaas.run("tenant", "create", "late")
+        self.esaas.wait("a new sink delivers", hook.events, timeout=30)
+
     def die_while_away(self):
         [node] = self.esaas.processes("cluster.name=one")
         self.esaas.kill()
@@ -114,6 +122,7 @@ class Clocks:
         self.report("a cluster")
         self.set_clock(DAY)
         self.create("two")
+        self.check_sink()
         self.report("a day ahead: another one is green")
         self.set_clock(0)
         self.create("three")
