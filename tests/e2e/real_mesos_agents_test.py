@@ -21,6 +21,14 @@ class Agents(Operators):
         self.wait_whole(3, why)
         self.learn_addresses()
 
+    def power_off(self, agent):
+        """Until the master has given up on it."""
+        agent_id = self.agent_id(agent)
+        self.lab.power_off(agent)
+        self.esaas.wait("its task is out of sight", lambda: any(
+            hold["rule"] == "waits_for_unreachable_task" and f"esaas agent lost {agent_id}" in hold["why"]
+            for hold in self.esaas.cluster(CLUSTER)["holds"]), timeout=180)
+
     def evacuate(self):
         agent = self.occupied_agent()
         name, agent_id = self.node_on(agent), self.agent_id(agent)
@@ -51,11 +59,11 @@ class Agents(Operators):
         self.report(f"machine taken down: {name} is on another")
 
     def wipe(self):
-        """A machine that was set up anew: nothing of the old agent is left, and a new one listens where it did."""
+        """A reinstalled machine: it is unreachable meanwhile, and then a new agent without volumes listens where the old one did."""
         agent = self.occupied_agent()
         name = self.node_on(agent)
         before = self.place(name)["volume_id"]
-        self.lab.power_off(agent)
+        self.power_off(agent)
         home = self.lab.root / agent.name
         for folder in ("work", "runtime"):
             shutil.rmtree(home / folder, ignore_errors=True)
@@ -71,10 +79,7 @@ class Agents(Operators):
         before = self.place(name)["volume_id"]
         refused = self.esaas.run("agent", "lost", agent_id, "--confirm", check=False)
         assert refused.returncode == 3 and "task_is_seen" in refused.stderr, refused
-        self.lab.power_off(agent)
-        self.esaas.wait("its task is out of sight", lambda: any(
-            hold["rule"] == "waits_for_unreachable_task" and f"esaas agent lost {agent_id}" in hold["why"]
-            for hold in self.esaas.cluster(CLUSTER)["holds"]), timeout=180)
+        self.power_off(agent)
         shown = self.esaas.run("agent", "lost", agent_id)
         assert f"{CLUSTER}/{name}" in shown.stdout and "Nothing was changed" in shown.stderr, shown
         self.esaas.run("agent", "lost", agent_id, "--confirm", "--reason", "it burnt")

@@ -5,7 +5,9 @@
 
 #include "core/events/event.pb.h"
 #include "core/model/ids.h"
+#include "core/model/platforms.h"
 #include "core/state/kept.h"
+#include "core/state/node_facts.h"
 
 namespace esaas::mesos {
 namespace {
@@ -41,6 +43,16 @@ bool has_owner(const state::FleetState& state, const reconcile::ReservedPart& pa
   if (cluster == nullptr) return false;
   const auto is_there = [&](const state::Node& node) { return node.place().volume_id() == part.place; };
   return std::ranges::any_of(cluster->nodes(), is_there) || state::find_kept(*cluster, part.place) != nullptr;
+}
+
+/// Only the books show that a machine is back with a volume that was given up, or as a new agent without its volumes:
+/// no status tells of it, and Mesos offers nothing to a role that wants nothing.
+bool awaits_a_machine(const state::Cluster& cluster) {
+  const bool misses_data = cluster.health().status() == model::HEALTH_STATUS_RED && !cluster.has_kept();
+  return std::ranges::any_of(cluster.nodes(), [&](const state::Node& node) {
+    if (misses_data && !node.lost_volume_id().empty()) return true;
+    return state::is_out_of_sight(node) && model::platform_kind(node.place()).makes_offers;
+  });
 }
 
 std::shared_ptr<const reconcile::Stock> take_stock(AgentBooks& books, const state::FleetState& state,
@@ -93,11 +105,7 @@ void ReservationAudit::settle(Time now) {
 void ReservationAudit::note_holds(const std::string& name, Time now) {
   const state::Cluster* cluster = journal_.state().find_cluster(name);
   if (cluster == nullptr || !subscription_.books_due || *subscription_.books_due <= now + kWhileHealingWaits) return;
-  // The agent of a volume that a red cluster misses may be back, and Mesos offers nothing to a role that wants nothing.
-  const auto has_lost_one = [](const state::Node& node) { return !node.lost_volume_id().empty(); };
-  if (cluster->health().status() == model::HEALTH_STATUS_RED && !cluster->has_kept() &&
-      std::ranges::any_of(cluster->nodes(), has_lost_one))
-    subscription_.books_due = now + kWhileHealingWaits;
+  if (awaits_a_machine(*cluster)) subscription_.books_due = now + kWhileHealingWaits;
 }
 
 std::optional<Time> ReservationAudit::next() const {

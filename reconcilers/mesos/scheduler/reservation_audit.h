@@ -34,7 +34,7 @@ class ReservationAudit : Part {
   /// Asks without being asked, every SchedulerOptions::ledger_period.
   void settle(Time now);
   [[nodiscard]] std::optional<Time> next() const;
-  /// Asks sooner while the cluster is red and has given up a volume.
+  /// Asks sooner while the cluster has an unreachable node, or is red and has given up a volume.
   void note_holds(const std::string& name, Time now);
   /// The roles that the master shows to our principal: what is reserved for others it leaves out of its books. Told
   /// before what came of Link::ask_agents.

@@ -193,6 +193,23 @@ TEST_F(ReservationsTest, TheLedgerIsComparedEveryFewMinutesWhileThereIsAMaster) 
   EXPECT_EQ(ports_.agents_asked, 2);
 }
 
+TEST_F(ReservationsTest, TheLedgerIsComparedMoreOftenWhileANodeIsUnreachable) {
+  const auto comparisons_in_eight_minutes = [this] {
+    const int before = ports_.agents_asked;
+    for (int second = 0; second < 480; ++second) {
+      now_ += std::chrono::seconds{1};
+      settle();
+      controller_->mesos().audit().answered(fail(ErrorCode::kUnavailable, "away"), now_);
+    }
+    return ports_.agents_asked - before;
+  };
+  place_search();
+  report(wire::TASK_RUNNING);
+  EXPECT_EQ(comparisons_in_eight_minutes(), 1);
+  report(wire::TASK_UNREACHABLE);
+  EXPECT_GE(comparisons_in_eight_minutes(), 4) << "its machine may be back as a new agent";
+}
+
 TEST_F(ReservationsTest, TheLedgerIsAnsweredWhenWhatItTellsIsDurable) {
   place_search();
   std::size_t answers = 0;
