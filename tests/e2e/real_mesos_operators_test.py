@@ -73,7 +73,11 @@ class Operators(RealMesos):
             ledger = self.get("/v1/ledger")
             others = [(line["place"], line["status"]) for line in ledger["items"] if line["status"] != "balanced"]
             return ledger.get("balanced") and ledger["items"] and others == [(volume, "kept") for volume in kept]
-        self.esaas.wait(f"the ledger balances {why}", balances, timeout=60)
+        try:
+            self.esaas.wait(f"the ledger balances {why}", balances, timeout=60)
+        except AssertionError as failure:
+            failure.add_note(self.esaas.run("capacity", "--ledger", check=False).stdout)
+            raise
 
     # --- what happens ---
 
