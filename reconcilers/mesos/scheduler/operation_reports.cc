@@ -83,7 +83,7 @@ bool OperationReports::is_unknown_for_now(const wire::OperationStatus& status, T
   }
   const Time believed_at = unknown_.try_emplace(operation, now).first->second + kUnknownPatience;
   if (now < believed_at) {
-    // Each subscription starts the wait again, and a short one would end before the back-off does.
+    // Each new leader starts this wait again, and may be replaced before the back-off repeats the question.
     questions_.ask_for_operations_by(believed_at);
     return true;
   }
